@@ -116,7 +116,6 @@ class ArchitectureTest {
         assertDependsOnlyOn(NODE, NODE, STORAGE, API, LEDGER, CHAIN, PROTOCOL, CRYPTO);
     }
 
-    /** The one exception, StrangerPace, decodes operations to estimate their cost. */
     @Test
     void inTheNodeOnlyTheRpcMethodsOfTheBuiltInModulesUseLedger() {
         noClasses()
@@ -124,7 +123,6 @@ class ArchitectureTest {
                 .resideInAPackage(NODE)
                 .and()
                 .resideOutsideOfPackage("io.quorate.node.rpc.builtin..")
-                .and(not(named("io.quorate.node.runtime.core.StrangerPace")))
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(LEDGER)
@@ -141,8 +139,8 @@ class ArchitectureTest {
         assertLayers(
                 "node",
                 "transport",
-                "memory",
-                "limits http p2p health",
+                "memory limits",
+                "http p2p health",
                 "config dashboard",
                 "log metrics snapshot",
                 "runtime",

@@ -7,8 +7,8 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.config.Chains;
-import io.quorate.node.memory.ByteBudget;
-import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.p2p.FailedConnection;
 import io.quorate.node.p2p.NetworkConfig;
 import io.quorate.node.p2p.PeerInfo;
@@ -23,6 +23,7 @@ import io.quorate.node.runtime.core.Published;
 import io.quorate.node.runtime.core.ReplicaThread;
 import io.quorate.node.runtime.core.TimerQueue;
 import io.quorate.node.runtime.core.VerifierPool;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
@@ -213,7 +214,7 @@ public final class ByzantineNode implements Network {
                         .withNames(keys.id(), "byzantine")
                         .withDirectory(directory.resolve("net")),
                 MessageCodec.within(Limits.of(scheme)),
-                new ByteBudget(24L << 20));
+                new LimitTree(Clocks.system()));
     }
 
     private void run(Genesis genesis, Signer signer) throws IOException {
@@ -227,15 +228,11 @@ public final class ByzantineNode implements Network {
         VerifierPool verifierPool = new VerifierPool(
                 new Ingress(verifier, key -> false, certified),
                 inbox,
-                certified,
-                peer -> Optional.empty(),
-                network::validator,
+                peer -> ResourceScope.validatorOf(peer.toString()).connection(""),
                 transaction -> false,
                 () -> true,
-                () -> 1,
                 1,
-                new UnverifiedMemory(1 << 20),
-                System::nanoTime);
+                network.limits());
         Replica replica = new Replica(
                 new ReplicaConfig(genesis, new MempoolConfig(1_000, 1 << 20, 1_000)),
                 new ReplicaPorts(
@@ -264,7 +261,12 @@ public final class ByzantineNode implements Network {
 
     /** Runs an action on the replica's thread, when that takes an input without effect. */
     private void runOnReplicaThread(Runnable action) {
-        inbox.offer(NOBODY, Inbox.Lane.CONSENSUS, new Input.Disconnected(NOBODY), true, action);
+        inbox.offer(
+                ResourceScope.validatorOf("nobody").connection(""),
+                Inbox.Lane.CONSENSUS,
+                new Input.Disconnected(NOBODY),
+                true,
+                action);
     }
 
     private final class Listener implements PeerNetwork.Listener {

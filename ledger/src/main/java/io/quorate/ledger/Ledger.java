@@ -16,7 +16,6 @@ import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.StakingResult;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.proto.KvProto;
 import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.ledger.quorum.QuorumModule;
@@ -27,7 +26,6 @@ import io.quorate.ledger.values.KvOperation;
 import io.quorate.ledger.values.KvResult;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
-import io.quorate.protocol.types.Transaction;
 import java.util.List;
 
 /** The built-in modules together, for programs that link them. */
@@ -85,24 +83,5 @@ public final class Ledger {
             case Governance.MODULE -> Result.of(Governance.MODULE, Result.decode(Governance.SCHEMA.result(), encoded));
             default -> throw new IllegalArgumentException("the result is not of a built-in module");
         };
-    }
-
-    /** At most how many electors a transaction lists. This is cheap, and does not decode the calls. */
-    public static int electors(Transaction transaction) {
-        return transaction.operations().stream().mapToInt(Ledger::electors).sum();
-    }
-
-    private static int electors(byte[] operation) {
-        if (!Operation.isFor(QuorumModule.NAME, operation)) {
-            return 0;
-        }
-        try {
-            ByteString call = Operation.envelope(operation).getCall();
-            boolean opens = !call.isEmpty() && call.byteAt(0) >> 3 == QuorumProto.Call.OPEN_FIELD_NUMBER;
-            // Each takes a tag, a length and a character.
-            return opens ? Math.min(Electorate.MAX_SIZE, call.size() / 3) : 0;
-        } catch (IllegalArgumentException e) {
-            return 0;
-        }
     }
 }

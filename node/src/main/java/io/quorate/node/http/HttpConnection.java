@@ -24,7 +24,11 @@ import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.ReadThrottle;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.transport.Origin;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -70,29 +74,34 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private final HttpLimits limits;
-    private final ByteBudget budget;
+    private final Capacity buffers;
     private final SocketConnection.Shared sockets;
     private final HttpService service;
-    private final SlotPool.Slot slot;
+    private final Origin from;
+    private final Lease slot;
     private final BooleanSupplier draining;
 
     private State state = State.IDLE;
     private @Nullable HttpHead head;
     private boolean keepAlive;
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
-    private ByteBudget.Share share;
+    /** The memory of the body, in the scope of the current request. */
+    private Lease share;
+
     private @Nullable ScheduledFuture<?> deadline;
 
     HttpConnection(
             HttpLimits limits,
-            ByteBudget budget,
+            Capacity buffers,
             SocketConnection.Shared sockets,
             HttpService service,
-            SlotPool.Slot slot,
+            Origin from,
+            Lease slot,
             BooleanSupplier draining) {
         this.limits = limits;
-        this.budget = budget;
-        this.share = budget.share(FREE_BYTES);
+        this.buffers = buffers;
+        this.from = from;
+        this.share = buffers.open(slot.scope(), FREE_BYTES);
         this.sockets = sockets;
         this.service = service;
         this.slot = slot;
@@ -132,7 +141,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void begin(ChannelHandlerContext context, HttpRequest request) {
         setDeadline(context, limits.requestTimeout());
-        slot.setInUse(true);
+        slot.mark(Lease.State.IN_USE);
         state = State.RECEIVING;
         keepAlive = HttpUtil.isKeepAlive(request);
         String uri = request.uri();
@@ -143,8 +152,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 query < 0 ? uri : uri.substring(0, query),
                 request.headers(),
                 local.getAddress(),
-                slot.from());
+                from);
         head = requestHead;
+        ResourceScope scope = service.scope(requestHead);
+        share = buffers.open(scope, FREE_BYTES);
+        ReadThrottle.admit(context.channel(), () -> scope);
         Optional<HttpAnswer> refusal = service.refuse(requestHead);
         if (refusal.isPresent()) {
             refuse(context, refusal.get());
@@ -208,7 +220,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         SocketConnection connection = SocketConnection.reserve(
-                context.channel(), slot.from(), limits.sockets(), sockets, budget.share(FREE_SOCKET_BYTES));
+                context.channel(), limits.sockets(), sockets, buffers.open(share.scope(), FREE_SOCKET_BYTES));
         if (connection == null) {
             refuse(context, HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "too many WebSocket connections"));
             close(context);
@@ -249,13 +261,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void serve(ChannelHandlerContext context, HttpHead requestHead) {
         state = State.RESPONDING;
-        ReadGate.want(context.channel(), false);
+        ReadThrottle.want(context.channel(), false);
         setDeadline(context, limits.responseTimeout());
         byte[] bytes = body.toByteArray();
         body = new ByteArrayOutputStream(0);
         // The body counts against the budget until the service is done, even if the client disconnects before.
-        ByteBudget.Share serving = share;
-        share = budget.share(FREE_BYTES);
+        Lease serving = share;
+        share = buffers.open(share.scope(), FREE_BYTES);
         // A call may outlive its connection. No budget counts the headers, so the call must not keep them.
         head = null;
         String request = requestHead.method() + " " + requestHead.path();
@@ -268,7 +280,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             HttpAnswer done = sent;
             serving.close();
             try {
-                context.executor().execute(() -> ReadGate.charged(context.channel(), () -> write(context, done)));
+                context.executor().execute(() -> ReadThrottle.charged(context.channel(), () -> write(context, done)));
             } catch (RejectedExecutionException e) {
                 LOG.debug("server closed before {} was answered", request);
                 done.finished().run();
@@ -289,9 +301,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 return;
             }
             state = State.IDLE;
-            slot.setInUse(false);
+            slot.mark(Lease.State.IDLE);
             setDeadline(context, limits.idleTimeout());
-            ReadGate.want(context.channel(), true);
+            ReadThrottle.want(context.channel(), true);
         });
     }
 
@@ -321,7 +333,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void discardBody() {
         share.close();
-        share = budget.share(FREE_BYTES);
+        share = buffers.open(share.scope(), FREE_BYTES);
         body = new ByteArrayOutputStream(0);
     }
 

@@ -1,14 +1,13 @@
 package io.quorate.node.http;
 
-import io.quorate.node.memory.ByteBudget;
 import java.time.Duration;
 
 /**
  * Limits of an {@link HttpServer}.
  *
  * @param bodyBytes maximum length of a request body
- * @param totalBufferedBytes maximum number of bytes buffered for all clients together: see {@link ByteBudget}
- * @param connections maximum number of connections; {@link SlotPool} shares them among clients
+ * @param totalBufferedBytes maximum number of bytes buffered for all clients together
+ * @param connections maximum number of connections
  * @param idleTimeout timeout for the next request on an open connection
  * @param requestTimeout timeout for receiving the first request's head, and for receiving any request after its head
  * @param responseTimeout timeout for computing the response and sending it

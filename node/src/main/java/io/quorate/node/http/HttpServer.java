@@ -17,12 +17,18 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import io.quorate.node.memory.ByteBudget;
-import io.quorate.node.transport.AcceptLimit;
-import io.quorate.node.transport.Clocks;
+import io.quorate.node.limits.AcceptLimit;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.ReadThrottle;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.ResourceScope.Level;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.Transport;
-import io.quorate.node.transport.WorkBudget;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -55,24 +61,40 @@ public final class HttpServer implements AutoCloseable {
 
     private final EventLoopGroup loops;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final SlotPool slots;
+    private final Capacity slots;
     private final SocketConnection.Shared sockets;
-    private final ByteBudget budget;
+    private final Capacity buffers;
     private final HttpLimits limits;
     private final HttpService service;
-    private final WorkBudget reading;
-    private final int readPrice;
+    private final Rate time;
     private volatile boolean isDraining;
 
-    private HttpServer(String name, int threads, HttpLimits limits, ByteBudget budget, HttpService service) {
+    /** The servers of a node. Each has its own sockets and memory, and they share the time. */
+    public enum Port {
+        RPC(Resource.RPC_SOCKETS, Resource.RPC_CONNECTIONS, Resource.RPC_BUFFERS),
+        METRICS(Resource.METRICS_SOCKETS, Resource.METRICS_CONNECTIONS, Resource.METRICS_BUFFERS);
+
+        private final Resource sockets;
+        private final Resource connections;
+        private final Resource buffers;
+
+        Port(Resource sockets, Resource connections, Resource buffers) {
+            this.sockets = sockets;
+            this.connections = connections;
+            this.buffers = buffers;
+        }
+    }
+
+    private HttpServer(String name, int threads, HttpLimits limits, Port port, LimitTree tree, HttpService service) {
         this.loops = TRANSPORT.eventLoops(threads, name);
         this.limits = limits;
-        this.slots = new SlotPool(limits.connections(), System::nanoTime);
-        this.sockets = new SocketConnection.Shared(limits.sockets());
-        this.budget = budget;
+        this.slots = tree.capacity(port.connections, Limit.ofCallers(limits.connections()));
+        this.sockets = new SocketConnection.Shared(tree);
+        // Buffers cannot be evicted, so one network must not get all of the public's.
+        long bytes = limits.totalBufferedBytes();
+        this.buffers = tree.capacity(port.buffers, Limit.ofCallers(bytes).and(Level.NETWORK, bytes - bytes / 2));
         this.service = service;
-        this.readPrice = service.readPrice();
-        this.reading = new WorkBudget(Clocks.system(), service.shedding());
+        this.time = tree.rate(Resource.HTTP_TIME);
     }
 
     /** A running server and the address it listens on. */
@@ -104,26 +126,22 @@ public final class HttpServer implements AutoCloseable {
      * @throws IOException if it cannot listen there for another reason; the message is for the operator
      */
     public static Listening start(
-            String name, int threads, InetSocketAddress bind, HttpLimits limits, HttpService service)
+            String name,
+            int threads,
+            InetSocketAddress bind,
+            HttpLimits limits,
+            Port port,
+            LimitTree tree,
+            HttpService service)
             throws IOException {
-        return start(name, threads, bind, limits, new ByteBudget(limits.totalBufferedBytes()), service);
-    }
-
-    /**
-     * Starts a server whose byte budget the service uses too, for its responses.
-     *
-     * @throws PortInUseException if the port is in use
-     * @throws IOException if it cannot listen there for another reason; the message is for the operator
-     */
-    public static Listening start(
-            String name, int threads, InetSocketAddress bind, HttpLimits limits, ByteBudget budget, HttpService service)
-            throws IOException {
-        HttpServer server = new HttpServer(name, threads, limits, budget, service);
+        HttpServer server = new HttpServer(name, threads, limits, port, tree, service);
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(server.loops)
                 .channel(TRANSPORT.listening())
-                .handler(new AcceptLimit(limits.connections() + MAX_PENDING_SOCKETS)
-                        .after(new AcceptGate(server.reading)))
+                .handler(new AcceptLimit(
+                        tree.rate(Resource.CONNECTS),
+                        tree.capacity(port.sockets, Limit.ofCallers(limits.connections() + MAX_PENDING_SOCKETS)),
+                        child -> ResourceScope.caller(Origin.of(child.remoteAddress()))))
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES) // connections inherit it before their first byte
@@ -165,16 +183,16 @@ public final class HttpServer implements AutoCloseable {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(SocketChannel channel) {
-                // The address is null if the client has disconnected already.
-                Optional<SlotPool.Slot> slot = Optional.ofNullable(channel.remoteAddress())
-                        .map(address -> Origin.of(address.getAddress()))
-                        .flatMap(from -> slots.tryAcquire(from, () -> LingeringClose.closeNow(channel)));
+                Origin from = Origin.of(channel.remoteAddress());
+                ResourceScope scope = ResourceScope.caller(from);
+                Optional<Lease> slot = slots.reserve(scope, 1, () -> LingeringClose.closeNow(channel));
                 if (slot.isEmpty()) {
                     var unused = channel.close();
                     return;
                 }
                 var unused =
-                        channel.closeFuture().addListener(closed -> slot.get().release());
+                        channel.closeFuture().addListener(closed -> slot.get().close());
+                slot.get().mark(Lease.State.IDLE);
                 connections.add(channel);
                 HttpDecoderConfig decoding = new HttpDecoderConfig()
                         .setMaxInitialLineLength(MAX_LINE_BYTES)
@@ -182,18 +200,19 @@ public final class HttpServer implements AutoCloseable {
                         .setHeadersFactory(new BoundedHeadersFactory())
                         .setTrailersFactory(new BoundedHeadersFactory())
                         .setMaxChunkSize(CHUNK_BYTES);
-                if (!slot.get().from().equals(Origin.LOOPBACK)) {
+                if (!from.equals(Origin.LOOPBACK)) {
                     channel.pipeline()
-                            .addLast(new ReadGate(reading, slot.get().from(), readPrice))
-                            .addLast(new LingeringClose(LINGER, slot.get()::end));
+                            .addLast(new ReadThrottle(time, scope))
+                            .addLast(new LingeringClose(LINGER, () -> slot.get().mark(Lease.State.ENDED)));
                 }
-                boolean loopback = slot.get().from().equals(Origin.LOOPBACK);
+                boolean loopback = from.equals(Origin.LOOPBACK);
                 service.tls().ifPresent(tls -> channel.pipeline().addLast(new TlsDetector(tls, loopback)));
                 channel.pipeline()
                         .addLast(new DirectWrites())
                         .addLast(new HttpServerCodec(decoding))
                         .addLast(new FlowControlHandler())
-                        .addLast(new HttpConnection(limits, budget, sockets, service, slot.get(), () -> isDraining));
+                        .addLast(new HttpConnection(
+                                limits, buffers, sockets, service, from, slot.get(), () -> isDraining));
             }
         };
     }

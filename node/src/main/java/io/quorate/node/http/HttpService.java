@@ -1,9 +1,9 @@
 package io.quorate.node.http;
 
 import io.netty.handler.ssl.SslContext;
+import io.quorate.node.limits.ResourceScope;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 
 /** Answers the requests of an {@link HttpServer}. All methods are called on I/O threads and must not block. */
 public interface HttpService {
@@ -23,9 +23,8 @@ public interface HttpService {
     /** Serves a request. The client gets status 500 if the future fails. */
     CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body);
 
-    /** Other machines together get half a core, divided by this, for reading their requests and writing the answers. */
-    int readPrice();
-
-    /** The number by which that share is divided now: above 1 while the node sheds load. */
-    IntSupplier shedding();
+    /** The scope that pays for a request. */
+    default ResourceScope scope(HttpHead head) {
+        return ResourceScope.caller(head.from());
+    }
 }

@@ -9,6 +9,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+import io.quorate.node.limits.ReadThrottle;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -63,7 +64,7 @@ final class LingeringClose extends ChannelDuplexHandler {
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (lingering) {
             ReferenceCountUtil.release(message);
-            ReadGate.want(context.channel(), false);
+            ReadThrottle.want(context.channel(), false);
         } else {
             context.fireChannelRead(message);
         }

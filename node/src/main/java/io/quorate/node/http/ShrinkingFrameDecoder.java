@@ -4,11 +4,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
-import io.quorate.node.memory.ByteBudget;
 
 /**
  * A WebSocket decoder that gives back the buffer of a long frame. Netty keeps that buffer as long as it holds one byte of
- * the next frame, while the {@link ByteBudget} counts only that byte.
+ * the next frame, while the budget counts only that byte.
  */
 final class ShrinkingFrameDecoder extends WebSocket13FrameDecoder {
     private static final int SPARE_BYTES = 8_192;

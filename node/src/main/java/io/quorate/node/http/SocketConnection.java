@@ -21,8 +21,12 @@ import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.quorate.node.memory.ByteBudget;
-import io.quorate.node.transport.Origin;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.ReadThrottle;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
 import java.io.ByteArrayOutputStream;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +35,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,16 +61,16 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private static final int FRAME_BYTES = 512;
 
     /** The resources that all WebSockets of a server share. */
-    record Shared(SlotPool slots, QueuedBytes.Total queued) {
-        Shared(SocketLimits limits) {
-            this(new SlotPool(limits.sockets(), System::nanoTime), new QueuedBytes.Total(limits.totalQueueBytes()));
+    record Shared(Capacity slots, Capacity queued, AtomicLong opened) {
+        Shared(LimitTree tree) {
+            this(tree.capacity(Resource.WEBSOCKETS), tree.capacity(Resource.WEBSOCKET_QUEUE), new AtomicLong());
         }
     }
 
     private final SocketLimits limits;
     private final Channel channel;
     /** Received bytes of incomplete frames and messages, and of messages that are being processed. */
-    private final ByteBudget.Share incoming;
+    private final Lease incoming;
 
     private final QueuedBytes queued;
     /** Writes that wait for the event loop. They are kept here, so that an eviction frees them however busy the loop is. */
@@ -73,7 +78,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     private final AtomicBoolean closing = new AtomicBoolean();
 
-    private Optional<SlotPool.Slot> slot = Optional.empty();
+    private Optional<Lease> slot = Optional.empty();
     private SocketService.@Nullable Listener listener;
     private @Nullable ScheduledFuture<?> pings;
     private @Nullable ScheduledFuture<?> checks;
@@ -94,32 +99,33 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private final Progress written = new Progress();
     private final Progress received = new Progress();
 
-    private SocketConnection(Channel channel, SocketLimits limits, Shared shared, ByteBudget.Share incoming) {
+    private SocketConnection(Channel channel, SocketLimits limits, Shared shared, Lease incoming) {
         this.channel = channel;
         this.limits = limits;
-        this.queued = new QueuedBytes(shared.queued(), limits.queueBytes(), this::tooSlow, this::evict);
+        ResourceScope own =
+                incoming.scope().connection(Long.toString(shared.opened().incrementAndGet()));
+        this.queued = new QueuedBytes(shared.queued(), own, limits.queueBytes(), this::tooSlow, this::evict);
         this.incoming = incoming;
     }
 
     /** Reserves a slot for a client that asks for a WebSocket; null if there is none for it. */
-    static @Nullable SocketConnection reserve(
-            Channel channel, Origin from, SocketLimits limits, Shared shared, ByteBudget.Share incoming) {
+    static @Nullable SocketConnection reserve(Channel channel, SocketLimits limits, Shared shared, Lease incoming) {
         SocketConnection connection = new SocketConnection(channel, limits, shared, incoming);
-        Optional<SlotPool.Slot> slot = shared.slots()
-                .tryAcquire(
-                        from,
+        // Always in use: a quiet subscriber must not lose its slot to another socket of the same client.
+        Optional<Lease> slot = shared.slots()
+                .reserve(
+                        incoming.scope(),
+                        1,
                         () -> connection.close(
                                 WebSocketCloseStatus.TRY_AGAIN_LATER.code(),
                                 "connection limit reached: evicted for another client"));
-        // Always in use: a quiet subscriber must not lose its slot to another socket of the same client.
-        slot.ifPresent(reserved -> reserved.setInUse(true));
         connection.slot = slot;
         return slot.isPresent() ? connection : null;
     }
 
     /** Releases the slot after a failed handshake or when the connection is closed. */
     void releaseSlot() {
-        slot.ifPresent(SlotPool.Slot::release);
+        slot.ifPresent(Lease::close);
     }
 
     /**
@@ -141,7 +147,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         // The validator must not write close frames: no queue would count them.
         pipeline.addLast(new Utf8FrameValidator(false)).addLast(this);
         if (channel.isActive()) {
-            queued.open();
+
             pings = every(limits.pingInterval().toMillis(), this::ping);
             checks = every(Math.max(1, limits.timeout().toMillis() / CHECKS_PER_TIMEOUT), this::checkProgress);
         }
@@ -311,7 +317,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
             return;
         }
         if (++inFlight >= limits.inFlight()) {
-            ReadGate.want(channel, false);
+            ReadThrottle.want(channel, false);
         }
         listener.received(message);
     }
@@ -321,7 +327,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         incoming.release(bytes);
         run(() -> {
             inFlight--;
-            ReadGate.want(channel, true);
+            ReadThrottle.want(channel, true);
         });
     }
 
@@ -416,7 +422,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     /** A client pays for its answers, and for messages that were read long ago. A pause would not slow its subscriptions. */
     private void charged(Runnable task) {
         if (inFlight > 0) {
-            ReadGate.charged(channel, task);
+            ReadThrottle.charged(channel, task);
         } else {
             task.run();
         }

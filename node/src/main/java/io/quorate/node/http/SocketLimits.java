@@ -1,5 +1,8 @@
 package io.quorate.node.http;
 
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Resource;
 import java.time.Duration;
 
 /**
@@ -39,6 +42,12 @@ public record SocketLimits(
             throw new IllegalArgumentException(
                     "WebSocket limits must be at least 1, and totalQueueBytes at least queueBytes");
         }
+    }
+
+    /** Sets these numbers in a tree, before a server that has WebSockets starts. */
+    public void applyTo(LimitTree tree) {
+        tree.capacity(Resource.WEBSOCKETS, Limit.ofCallers(sockets));
+        tree.capacity(Resource.WEBSOCKET_QUEUE, Limit.ofCallers(totalQueueBytes));
     }
 
     /** A copy with another timeout. */

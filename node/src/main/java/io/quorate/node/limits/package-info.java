@@ -1,5 +1,16 @@
 /**
- * Reduces the work done for untrusted peers and clients while blocks are late or the disk is nearly full.
+ * One tree of limits (operations.md, Limits). Whatever the node holds or spends for others counts against a {@link
+ * io.quorate.node.limits.ResourceScope} and all of its ancestors.
+ *
+ * <pre>
+ *   Resource    what is limited, with the numbers
+ *   Capacity    reserve: leases what is held. Refuses, or evicts from the largest sibling
+ *   Rate        charge: gives the wait for what is spent
+ *   WorkerPool  threads behind a FairQueue, in which siblings take turns
+ *   AcceptLimit, ReadThrottle   apply limits to sockets: refuse, and pause reading
+ * </pre>
+ *
+ * <p>Invariant: a scope takes memory only while it holds something or is in debt. May depend on {@code transport}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.limits;

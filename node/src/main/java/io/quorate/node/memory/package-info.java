@@ -1,3 +1,3 @@
-/** Collections of bounded size, and the budgets of their memory. */
+/** Collections of bounded size. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.memory;

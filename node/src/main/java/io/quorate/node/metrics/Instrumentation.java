@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.limits.LimitTree;
 import io.quorate.node.p2p.connection.Traffic;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.port.Observer;
@@ -16,6 +17,7 @@ import io.quorate.storage.blocks.PendingWrite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +32,7 @@ public final class Instrumentation implements AutoCloseable {
     private final Map<MessageKind, long[]> reported = new EnumMap<>(MessageKind.class);
     private final long[] transport = new long[2];
     private final long[] dropped = new long[2];
+    private final Map<List<?>, Long> exceeded = new HashMap<>();
     private long repeated;
 
     public Instrumentation(ValidatorNames names, Path disk) {
@@ -166,6 +169,14 @@ public final class Instrumentation implements AutoCloseable {
         metrics.networkBytes("in", "transport", now[0] - transport[0]);
         metrics.networkBytes("out", "transport", now[1] - transport[1]);
         System.arraycopy(now, 0, transport, 0, 2);
+    }
+
+    /** Adds the limits that were exceeded since the last call. Call from one thread only. */
+    public void report(LimitTree limits) {
+        limits.exceeded().forEach(total -> {
+            Long before = exceeded.put(List.of(total.resource(), total.branch()), total.times());
+            metrics.limitExceeded(total.resource(), total.branch(), total.times() - (before == null ? 0 : before));
+        });
     }
 
     /** Adds the messages dropped since the last call, given the totals. Call from one thread only. */

@@ -9,6 +9,7 @@ import io.quorate.node.http.HttpLimits;
 import io.quorate.node.http.HttpServer;
 import io.quorate.node.http.HttpService;
 import io.quorate.node.http.PortInUseException;
+import io.quorate.node.limits.LimitTree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** Serves {@code GET /metrics} on its own port. Scrapes run on a separate thread, not on the I/O thread. Thread-safe. */
@@ -41,11 +41,11 @@ public final class MetricsServer implements AutoCloseable {
     /**
      * Starts a server at exactly this address.
      *
-     * @param shedding the load shedding factor
+     * @param limits counts the connections and the time of callers
      * @throws PortInUseException if the port is in use
      * @throws IOException if it cannot listen there for another reason
      */
-    public static MetricsServer start(InetSocketAddress bind, Supplier<String> scrape, IntSupplier shedding)
+    public static MetricsServer start(InetSocketAddress bind, Supplier<String> scrape, LimitTree limits)
             throws IOException {
         ThreadPoolExecutor scraper =
                 new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), task -> {
@@ -61,10 +61,10 @@ public final class MetricsServer implements AutoCloseable {
                             1,
                             bind,
                             LIMITS,
-                            new Service(
-                                    new SharedReading<>(
-                                            scraper, () -> scrape.get().getBytes(StandardCharsets.UTF_8)),
-                                    shedding)),
+                            HttpServer.Port.METRICS,
+                            limits,
+                            new Service(new SharedReading<>(
+                                    scraper, () -> scrape.get().getBytes(StandardCharsets.UTF_8)))),
                     scraper);
         } catch (IOException e) {
             scraper.shutdownNow();
@@ -79,11 +79,11 @@ public final class MetricsServer implements AutoCloseable {
      * @throws PortInUseException if none of the next {@value #PORTS_TRIED} is free
      * @throws IOException if it cannot listen there for another reason
      */
-    public static MetricsServer startFrom(InetSocketAddress first, Supplier<String> scrape, IntSupplier shedding)
+    public static MetricsServer startFrom(InetSocketAddress first, Supplier<String> scrape, LimitTree limits)
             throws IOException {
         for (int port = first.getPort(); ; port++) {
             try {
-                return start(new InetSocketAddress(first.getAddress(), port), scrape, shedding);
+                return start(new InetSocketAddress(first.getAddress(), port), scrape, limits);
             } catch (PortInUseException e) {
                 if (port == 65_535 || port >= first.getPort() + PORTS_TRIED) {
                     throw e;
@@ -102,7 +102,7 @@ public final class MetricsServer implements AutoCloseable {
         scraper.shutdownNow();
     }
 
-    private record Service(SharedReading<byte[]> metrics, IntSupplier shedding) implements HttpService {
+    private record Service(SharedReading<byte[]> metrics) implements HttpService {
         @Override
         public Optional<HttpAnswer> refuse(HttpHead head) {
             if (!head.path().equals(PATH)) {
@@ -118,11 +118,6 @@ public final class MetricsServer implements AutoCloseable {
                     ? Optional.empty()
                     : Optional.of(HttpAnswer.text(HttpResponseStatus.METHOD_NOT_ALLOWED, PATH + " takes GET only")
                             .with("Allow", "GET"));
-        }
-
-        @Override
-        public int readPrice() {
-            return 10; // a twentieth of a core
         }
 
         @Override

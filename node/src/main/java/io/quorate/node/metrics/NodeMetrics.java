@@ -19,6 +19,8 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope.Level;
 import io.quorate.protocol.types.PeerFault;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,6 +102,12 @@ public final class NodeMetrics implements AutoCloseable {
     private final LabelledCounter dropped = labelled(
                     "messages.dropped", "Inbound messages dropped because a queue was full", "queue")
             .startingAtZero("verifier", "replica");
+    private final LabelledCounter limitsExceeded = new LabelledCounter(
+            registry,
+            "limit.exceeded",
+            "Times that a scope was refused, paused or evicted, by resource and branch of the tree of limits",
+            List.of("resource", "scope"),
+            LABEL_CAP);
     private final LabelledCounter verifications = labelled(
                     "signature.verifications", "Signatures that were verified, by scheme", "scheme")
             .startingAtZero("ed25519");
@@ -126,6 +134,7 @@ public final class NodeMetrics implements AutoCloseable {
      */
     public NodeMetrics(Path disk) {
         registerOwnGauges();
+        limitExceeded(Resource.CONNECTS, Level.PUBLIC, 0);
         bindMachine(disk);
     }
 
@@ -284,6 +293,11 @@ public final class NodeMetrics implements AutoCloseable {
     /** Messages of peers were dropped because a queue was full. */
     public void messagesDropped(String queue, long count) {
         dropped.add((double) count, queue);
+    }
+
+    /** Scopes of a branch of the tree of limits were refused, paused or evicted. */
+    void limitExceeded(Resource resource, Level branch, long times) {
+        limitsExceeded.add((double) times, resource.label(), branch.label());
     }
 
     public void signaturesVerified(String scheme, long count) {

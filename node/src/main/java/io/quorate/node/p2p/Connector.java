@@ -20,7 +20,15 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.AcceptLimit;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.ReadThrottle;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.ResourceScope.Level;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameDecoder;
 import io.quorate.node.p2p.connection.MessageCodec;
@@ -36,7 +44,7 @@ import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeCertificate;
 import io.quorate.node.p2p.identity.Tls;
-import io.quorate.node.transport.AcceptLimit;
+import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.Transport;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
@@ -52,7 +60,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,9 +79,6 @@ final class Connector implements AutoCloseable {
 
     private static final int STOP_TIMEOUT_MS = 1_000;
 
-    /** Accepted sockets of untrusted peers, and as many of validators, that may wait for their thread and its slots. */
-    private static final int MAX_PENDING_ACCEPTS = 64;
-
     private final Environment environment;
     private final Tls tls;
     private final IoEventLoopGroup group;
@@ -86,11 +90,8 @@ final class Connector implements AutoCloseable {
     private final ExecutorService names;
 
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-    private final HandshakeSlots untrustedSlots;
-    /** Slots for connections from validators' addresses, so that untrusted peers cannot take them. */
-    private final HandshakeSlots validatorSlots;
-
-    private final StrangerTime strangerTime;
+    private final LimitTree limits;
+    private final Capacity handshakes;
     private final PeerBook book;
     private final Random random;
     private final Dialer dialer;
@@ -107,7 +108,7 @@ final class Connector implements AutoCloseable {
             Identity identity,
             NetworkConfig config,
             MessageCodec codec,
-            ByteBudget partialMemory,
+            LimitTree limits,
             PeerNetwork.Listener listener,
             PeerTable peerTable,
             Reputation reputation,
@@ -115,16 +116,17 @@ final class Connector implements AutoCloseable {
             Random random,
             Environment.Penalties penalties)
             throws IOException {
-        this.strangerTime = new StrangerTime(System::nanoTime, listener::shedding, ChannelHandlerContext::executor);
+        this.limits = limits;
         this.book = book;
         this.random = random;
         this.tls = Tls.of(NodeCertificate.of(identity.nodeKey()));
-        this.untrustedSlots = new HandshakeSlots(config.limits().handshakes());
-        this.validatorSlots = new HandshakeSlots(config.limits().handshakes());
+        int slots = config.limits().handshakes();
+        this.handshakes = limits.capacity(
+                Resource.PEER_HANDSHAKES, Limit.of(Level.MEMBERS, slots).and(Level.HANDSHAKES, slots));
         this.group = Transport.BEST.eventLoops(config.limits().eventLoops(), "p2p");
         this.names = Executors.newCachedThreadPool(new DefaultThreadFactory("p2p-names", true));
         try {
-            this.server = listen(config.listen(), listener::shedding);
+            this.server = listen(config.listen());
         } catch (IOException e) {
             stopThreads();
             throw e;
@@ -147,8 +149,8 @@ final class Connector implements AutoCloseable {
                         book,
                         dialer::wake,
                         System::nanoTime),
-                new SendBudget(SendBudget.BYTES),
-                new PartialMessages(partialMemory, System::nanoTime),
+                limits,
+                new PartialMessages(limits.capacity(Resource.PARTIAL_MESSAGES), System::nanoTime),
                 penalties,
                 dialer::wake);
     }
@@ -237,25 +239,30 @@ final class Connector implements AutoCloseable {
 
     /** Number of inbound connections whose handshake is not complete. */
     int handshakes() {
-        return untrustedSlots.taken() + validatorSlots.taken();
+        return Math.toIntExact(handshakes.used());
     }
 
-    private boolean isOfValidator(Channel child) {
-        return child.remoteAddress() instanceof InetSocketAddress remote && book.isOfValidator(remote.getAddress());
+    /** The scope of an inbound connection until its admission. The addresses of validators have slots of their own. */
+    private ResourceScope handshakeScope(Channel child) {
+        Origin origin = Origin.of(child.remoteAddress());
+        return child.remoteAddress() instanceof InetSocketAddress remote && book.isOfValidator(remote.getAddress())
+                ? ResourceScope.validatorOf("address " + origin.host().text())
+                : ResourceScope.handshake(origin);
     }
 
-    private static boolean isLocal(Channel child) {
-        return child.remoteAddress() instanceof InetSocketAddress remote
-                && remote.getAddress().isLoopbackAddress();
+    /** The same for a connection that this node has dialled. */
+    private ResourceScope handshakeScope(PeerId peer, InetSocketAddress address) {
+        return environment.peerTable().isNamed(peer) || book.validators().contains(peer)
+                ? ResourceScope.validatorOf("peer " + peer)
+                : ResourceScope.handshake(Origin.of(address));
     }
 
-    private Channel listen(InetSocketAddress address, IntSupplier shedding) throws IOException {
-        AcceptLimit withoutSlot = new AcceptLimit(MAX_PENDING_ACCEPTS, this::isOfValidator);
+    private Channel listen(InetSocketAddress address) throws IOException {
         ChannelFuture bind = new ServerBootstrap()
                 .group(group)
                 .channel(Transport.BEST.listening())
-                .handler(withoutSlot.after(
-                        new AcceptPace(shedding, child -> isOfValidator(child) || isLocal(child), System::nanoTime)))
+                .handler(new AcceptLimit(
+                        limits.rate(Resource.CONNECTS), limits.capacity(Resource.PEER_SOCKETS), this::handshakeScope))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
@@ -265,7 +272,7 @@ final class Connector implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel channel) {
                         accept(channel);
-                        withoutSlot.release(channel);
+                        AcceptLimit.release(channel);
                     }
                 })
                 .bind(address)
@@ -289,33 +296,33 @@ final class Connector implements AutoCloseable {
         return new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(1);
     }
 
-    /** Whether a connection is that of an untrusted peer; {@code unknown} as long as its handshake is not complete. */
-    private static boolean isUntrusted(ChannelHandlerContext context, boolean unknown) {
-        PeerConnection peer = context.pipeline().get(PeerConnection.class);
-        return peer == null ? unknown : peer.isUntrusted();
-    }
-
     private void accept(Channel channel) {
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         if (closed) {
             channel.close();
             return;
         }
-        HandshakeSlots slots = book.isOfValidator(remote.getAddress()) ? validatorSlots : untrustedSlots;
-        HandshakeSlots.Slot slot = slots.take(remote.getAddress(), channel::close);
+        ResourceScope scope = handshakeScope(channel);
+        Optional<Lease> slot = handshakes.reserve(scope, 1, channel::close);
+        if (slot.isEmpty()) {
+            channel.close();
+            return;
+        }
+        slot.get().mark(Lease.State.IDLE); // silent connections must not keep out others of their host
         String address = Multiaddr.of(remote.getAddress(), remote.getPort()).toString();
         FrameDecoder decoder = new FrameDecoder(environment.codec());
         initPipeline(
                 channel,
                 tls.server(),
                 decoder,
-                Handshake.incoming(environment, decoder, address, outcome -> slot.release()),
-                slots == untrustedSlots);
+                Handshake.incoming(
+                        environment, decoder, address, outcome -> slot.get().close()),
+                scope);
     }
 
-    /** @param unknown whether an untrusted peer may be at the other end */
+    /** @param scope pays for reading until the peer is admitted */
     private void initPipeline(
-            Channel channel, SslContext context, FrameDecoder decoder, Handshake handshake, boolean unknown) {
+            Channel channel, SslContext context, FrameDecoder decoder, Handshake handshake, ResourceScope scope) {
         NetworkConfig.Times times = environment.config().times();
         channels.add(channel);
         SslHandler ssl = context.newHandler(channel.alloc());
@@ -329,7 +336,8 @@ final class Connector implements AutoCloseable {
             }
         });
         channel.pipeline()
-                .addLast(strangerTime.new Brake(reading -> isUntrusted(reading, unknown)))
+                .addLast(new ReadThrottle(limits.rate(Resource.PEER_READ_TIME), scope))
+                .addLast(new ReceiveBufferLimit())
                 .addLast(ssl)
                 .addLast(new IdleStateHandler(
                         times.idle().toMillis(), times.keepAlive().toMillis(), 0, TimeUnit.MILLISECONDS))
@@ -392,8 +400,7 @@ final class Connector implements AutoCloseable {
                                 tls.client(),
                                 decoder,
                                 Handshake.outgoing(environment, decoder, address.toString(), peer, callback),
-                                !environment.peerTable().isNamed(peer)
-                                        && !book.validators().contains(peer));
+                                handshakeScope(peer, socket));
                     } else {
                         unreachable(address, Transport.reason(connected.cause()), announced, callback);
                     }

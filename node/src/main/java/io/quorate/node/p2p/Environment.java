@@ -1,5 +1,6 @@
 package io.quorate.node.p2p;
 
+import io.quorate.node.limits.LimitTree;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.PartialMessages;
 import io.quorate.node.p2p.connection.Traffic;
@@ -28,7 +29,7 @@ record Environment(
         PeerTable peerTable,
         Reputation reputation,
         PeerExchange peerExchange,
-        SendBudget sendBudget,
+        LimitTree limits,
         PartialMessages partial,
         Penalties penalties,
         Runnable redial) {

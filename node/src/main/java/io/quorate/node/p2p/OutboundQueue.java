@@ -2,6 +2,9 @@ package io.quorate.node.p2p;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.connection.Priority;
@@ -13,7 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * full. Any thread adds messages without waiting. The peer's event loop takes frames, the most urgent lane first.
  */
 final class OutboundQueue {
+    /** Maximum in each lane of a public peer: twice the size of a block range response. */
+    static final int PUBLIC_LANE_BYTES = 2 << 20;
+
+    /** What the lanes of votes and of proposals each hold without a lease. */
+    static final int FREE_BYTES = 512 << 10;
+
     /** Result of adding a message. */
     enum Offer {
         /** The message is queued. */
@@ -39,16 +48,12 @@ final class OutboundQueue {
         private final MessageKind kind;
         private final byte[] bytes;
 
-        /** The bytes that it has taken from the shared budget. */
-        private final int charge;
+        private final Optional<Lease> lease;
 
-        private final boolean forUntrusted;
-
-        private Queued(MessageKind kind, byte[] bytes, int charge, boolean forUntrusted) {
+        private Queued(MessageKind kind, byte[] bytes, Optional<Lease> lease) {
             this.kind = kind;
             this.bytes = bytes;
-            this.charge = charge;
-            this.forUntrusted = forUntrusted;
+            this.lease = lease;
         }
     }
 
@@ -88,19 +93,19 @@ final class OutboundQueue {
     private final QueueLane proposals;
     private final QueueLane bulk;
     private final AtomicLong dropped = new AtomicLong();
-    private final SendBudget budget;
-    private final BooleanSupplier untrusted;
+    private final Capacity memory;
+    private final Supplier<ResourceScope> scope;
     private volatile boolean closed;
 
     /**
      * Creates an empty queue.
      *
-     * @param budget shared by the bulk lanes of all peers, and by the other lanes of untrusted peers
-     * @param untrusted whether the peer is currently neither a validator nor reserved, and gets little of the budget
+     * @param memory shared by the queues of all peers
+     * @param scope the peer's current scope
      */
-    OutboundQueue(NetworkConfig.Limits limits, SendBudget budget, BooleanSupplier untrusted) {
-        this.budget = budget;
-        this.untrusted = untrusted;
+    OutboundQueue(NetworkConfig.Limits limits, Capacity memory, Supplier<ResourceScope> scope) {
+        this.memory = memory;
+        this.scope = scope;
         this.votes = new QueueLane(limits.votesBytes(), limits.queuedMessages());
         this.proposals = new QueueLane(limits.proposalsBytes(), limits.queuedMessages());
         this.bulk = new QueueLane(limits.bulkBytes(), limits.queuedMessages());
@@ -129,21 +134,21 @@ final class OutboundQueue {
         };
     }
 
-    /** Adds a message to a lane. Untrusted peers have lower limits: many of them that do not read must not exhaust the memory. */
+    /** Adds a message to a lane. Peers that do not read must not exhaust the memory, however many they are. */
     private boolean tryAdd(QueueLane lane, MessageKind kind, byte[] bytes) {
         long queued = lane.bytes.get();
-        // A follower that reads gets one message at a time even while other untrusted peers hold the whole budget.
+        ResourceScope peer = scope.get();
+        // A peer that reads gets one message at a time even while others hold all memory.
         boolean free = lane == bulk
-                ? queued == 0 && bytes.length <= SendBudget.UNTRUSTED_BYTES
-                : queued == 0 || queued + bytes.length <= SendBudget.FREE_BYTES;
-        boolean limited = !free && untrusted.getAsBoolean();
-        int charge = limited || (lane == bulk && !free) ? bytes.length : 0;
-        if (charge > 0 && !budget.tryTake(charge, limited)) {
+                ? queued == 0 && bytes.length <= PUBLIC_LANE_BYTES
+                : peer.isValidator() || queued == 0 || queued + bytes.length <= FREE_BYTES;
+        Optional<Lease> lease = free ? Optional.empty() : memory.reserve(peer, bytes.length);
+        if (!free && lease.isEmpty()) {
             return false;
         }
-        long limit = limited ? Math.min(lane.maxBytes, SendBudget.UNTRUSTED_BYTES) : lane.maxBytes;
-        if (!lane.tryAdd(new Queued(kind, bytes, charge, limited), limit)) {
-            budget.release(charge, limited);
+        long limit = peer.isReserved() ? lane.maxBytes : Math.min(lane.maxBytes, PUBLIC_LANE_BYTES);
+        if (!lane.tryAdd(new Queued(kind, bytes, lease), limit)) {
+            lease.ifPresent(Lease::close);
             return false;
         }
         if (closed) {
@@ -164,9 +169,7 @@ final class OutboundQueue {
     private void release(QueueLane lane, Queued message) {
         lane.bytes.addAndGet(-message.bytes.length);
         lane.count.decrementAndGet();
-        if (message.charge > 0) {
-            budget.release(message.charge, message.forUntrusted);
-        }
+        message.lease.ifPresent(Lease::close);
     }
 
     /** Removes the next frame to write. Event loop only. */

@@ -5,9 +5,14 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.ReadThrottle;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.p2p.admission.AdmissionPolicy;
 import io.quorate.node.p2p.admission.Decision;
 import io.quorate.node.p2p.admission.Principal;
@@ -49,8 +54,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private static final int FLUSH_BYTES = 64 * 1024;
     /** Bytes to write before other peers of the event loop have their turn. */
     private static final int TURN_BYTES = 1024 * 1024;
-    /** Time for the peer to close a refused or replaced connection, after it has sent everything. */
-    private static final int CLOSE_DELAY_MS = 1_000;
+    /** Time for the peer to read a refusal, and to close the connection. */
+    private static final Duration CLOSE_DELAY = Duration.ofSeconds(1);
     /**
      * Burst of frames that carry no message. An honest peer sends one every few seconds, and forwards some records when
      * many peers connect at once.
@@ -81,6 +86,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** What the admission policy says about the peer. The {@link PeerTable} sets it before it lists the connection. */
     private volatile Decision decision = new Decision.Provisional();
 
+    /** What the connection counts against. It follows the decision. */
+    private volatile ResourceScope scope;
+
     // event loop only
     private final MessageReader messages;
     private final TokenBucket transport =
@@ -106,26 +114,39 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         this.inbound = inbound;
         this.hello = hello;
         this.origin = Origin.of(channel.remoteAddress());
-        this.queue = new OutboundQueue(environment.config().limits(), environment.sendBudget(), this::isUntrusted);
+        this.scope = scopeOf(Principal.PUBLIC);
+        this.queue = new OutboundQueue(
+                environment.config().limits(), environment.limits().capacity(Resource.SEND_QUEUE), this::scope);
         this.messages = new MessageReader(
                 environment.codec(),
                 environment.traffic(),
                 environment.partial(),
-                this::isUntrusted,
+                this::scope,
                 task -> channel.eventLoop().execute(task));
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        if (isUntrusted() && channel.isActive()) {
+        ReadThrottle.admit(channel, this::scope);
+        if (!scope.isReserved() && channel.isActive()) {
             // After a plain close, the kernel would keep megabytes for minutes for a peer that does not read.
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
         }
     }
 
-    /** Whether the peer is neither a validator of the current set nor reserved. */
-    boolean isUntrusted() {
-        return !environment.peerTable().isTrusted(id, hello);
+    ResourceScope scope() {
+        return scope;
+    }
+
+    /** A node that the operator named has a share like a member. A reserved one may carry all consensus traffic. */
+    private ResourceScope scopeOf(Principal principal) {
+        if (principal instanceof Principal.Public) {
+            return ResourceScope.publicHost(origin).connection(id.toString());
+        }
+        String member = principal instanceof Principal.Member known ? known.name() : "peer " + id;
+        boolean carriesConsensus = environment.peerTable().isTrusted(id, hello);
+        return (carriesConsensus ? ResourceScope.validatorOf(member) : ResourceScope.nodesOf(member))
+                .connection(id.toString());
     }
 
     Decision decision() {
@@ -140,11 +161,12 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** Admits the peer: when it is registered, and again whenever the decision about it changes. */
     void admit(Decision admitted) {
         decision = admitted;
+        scope = scopeOf(admitted.principal());
     }
 
     /** Applies a later decision about the connected peer. Any thread. */
     void onDecision(Decision next) {
-        if (closing || next.equals(decision)) {
+        if (closing) {
             return;
         }
         if (next instanceof Decision.Refused refused) {
@@ -279,7 +301,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         channel.eventLoop().execute(() -> {
             channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, refusal.encode()));
             // The peer closes when it has read the refusal. A reset right now could overtake that.
-            closeSoon();
+            closeAfter(CLOSE_DELAY);
         });
     }
 
@@ -293,27 +315,59 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             drain();
             // After a restart of the peer nobody reads this connection. If a process does, it shares its node key with
             // another.
-            Refusal duplicate = other.hello().instance() == hello().instance()
-                    ? Refusal.of(Refusal.Cause.DUPLICATE)
-                    : other.nodeKeyInUse();
+            boolean sameProcess = other.hello().instance() == hello().instance();
+            Refusal duplicate = sameProcess ? Refusal.of(Refusal.Cause.DUPLICATE) : other.nodeKeyInUse();
             channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, duplicate.encode()));
-            if (retiring) {
-                channel.close();
+            if (!sameProcess) {
+                closeAfter(CLOSE_DELAY);
+            } else if (retiring) {
+                finish();
             } else {
-                closeSoon();
+                awaitPeer();
             }
         });
     }
 
-    private void closeSoon() {
+    /**
+     * Ends a replaced connection of which both sides have sent everything, and this one has read everything. The peer
+     * closes it when it has read the end of TLS. A reset from here would drop what the peer has not received yet.
+     */
+    private void finish() {
+        awaitPeer();
+        Optional.ofNullable(channel.pipeline().get(SslHandler.class)).ifPresent(SslHandler::closeOutbound);
+    }
+
+    /** Waits for the peer's part of a replacement. Its reading may be paused, as may the handshake of the successor. */
+    private void awaitPeer() {
+        closeAfter(environment.config().times().handshake());
+    }
+
+    private void closeAfter(Duration timeout) {
         if (closeTimer != null || !channel.isActive()) {
             return;
         }
-        if (isUntrusted() && !environment.peerTable().mayWaitToClose(channel)) {
+        // Such a connection has no slot in the peer table, but takes a file descriptor.
+        Optional<Lease> slot =
+                environment.limits().capacity(Resource.CLOSING_PEERS).reserve(scope, 1, channel::close);
+        if (slot.isEmpty()) {
             channel.close();
-        } else {
-            closeTimer = channel.eventLoop().schedule(() -> channel.close(), CLOSE_DELAY_MS, TimeUnit.MILLISECONDS);
+            return;
         }
+        channel.closeFuture().addListener(closed -> slot.get().close());
+        startCloseTimer(timeout);
+    }
+
+    /** The timer starts again if this node has paused reading meanwhile: what the peer sent in time may still be unread. */
+    private void startCloseTimer(Duration timeout) {
+        long pauses = ReadThrottle.pausesEnded(channel);
+        Runnable expired = () -> {
+            if (!closing && (ReadThrottle.isPaused(channel) || ReadThrottle.pausesEnded(channel) != pauses)) {
+                startCloseTimer(timeout);
+            } else {
+                channel.close();
+            }
+        };
+        closeTimer = channel.eventLoop().schedule(expired, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Closes the connection without telling the peer. Any thread. */
@@ -428,7 +482,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             return; // the channel is closed already
         }
-        PeerExchange.Sender sender = new PeerExchange.Sender(id, remote.getAddress(), isUntrusted());
+        PeerExchange.Sender sender = new PeerExchange.Sender(id, remote.getAddress(), !scope.isReserved());
         PeerExchange.Received received = environment.peerExchange().receive(sender, bytes);
         sendRecords(received.answer());
         if (!received.forward().isEmpty()) {
@@ -444,10 +498,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             environment.listener().refused(FailedConnection.of(address, inbound, reason));
             disconnect(refusal.reason());
         } else if (successor != null) {
-            channel.close();
+            finish();
         } else {
             retiring = true;
-            closeSoon();
+            awaitPeer();
         }
     }
 

@@ -1,7 +1,8 @@
 package io.quorate.node.p2p;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.p2p.admission.AdmissionPolicy;
 import io.quorate.node.p2p.admission.Principal;
 import io.quorate.node.p2p.connection.MessageCodec;
@@ -60,17 +61,12 @@ public final class PeerNetwork implements Network, AutoCloseable {
 
         /** A peer was banned for a time because of this fault. */
         void banned(PeerId peer, PeerFault peerFault, String reason, Duration time);
-
-        /** The current divisor of the CPU time for untrusted peers: above 1 while the node sheds load. */
-        default int shedding() {
-            return 1;
-        }
     }
 
     private final Identity identity;
     private final NetworkConfig config;
     private final MessageCodec codec;
-    private final ByteBudget partialMemory;
+    private final LimitTree limits;
     private final SecureRandom random = new SecureRandom();
     private final PeerBook book;
     private final PeerTable peerTable;
@@ -92,10 +88,10 @@ public final class PeerNetwork implements Network, AutoCloseable {
     /**
      * Creates a network that is not started yet. It uses no sockets, threads or files.
      *
-     * @param partialMemory the memory for partly received messages
+     * @param limits counts what peers make this node hold and spend
      */
-    public PeerNetwork(Identity identity, NetworkConfig config, MessageCodec codec, ByteBudget partialMemory) {
-        this.partialMemory = partialMemory;
+    public PeerNetwork(Identity identity, NetworkConfig config, MessageCodec codec, LimitTree limits) {
+        this.limits = limits;
         this.identity = identity;
         this.config = config;
         this.codec = codec;
@@ -112,7 +108,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
      */
     public void start(Listener listener) throws IOException {
         Connector started = new Connector(
-                identity, config, codec, partialMemory, listener, peerTable, reputation, book, random, this::penalize);
+                identity, config, codec, limits, listener, peerTable, reputation, book, random, this::penalize);
         connector = started;
         files = config.directory().map(directory -> PeerFiles.open(directory, book, reputation));
         started.start();
@@ -275,19 +271,22 @@ public final class PeerNetwork implements Network, AutoCloseable {
         return peerTable.isNamed(peer);
     }
 
-    /**
-     * The origin of a peer, if it is untrusted: neither a validator of the current set nor reserved. Anybody
-     * can create the keys of untrusted peers, so all of them together get a limited part of the node's resources.
-     */
-    public Optional<Origin> untrustedOrigin(PeerId peer) {
-        if (peerTable.isReserved(peer)) {
-            return Optional.empty();
-        }
+    /** The tree in which the peers have their scopes. */
+    public LimitTree limits() {
+        return limits;
+    }
+
+    /** The scope that a peer got at its admission; a public one if it is not connected. */
+    public ResourceScope scope(PeerId peer) {
         return peerTable
                 .find(peer)
-                .map(connection ->
-                        connection.isUntrusted() ? Optional.of(connection.origin()) : Optional.<Origin>empty())
-                .orElse(Optional.of(Origin.UNKNOWN));
+                .map(PeerConnection::scope)
+                .orElseGet(() -> ResourceScope.publicHost(Origin.UNKNOWN).connection(peer.toString()));
+    }
+
+    /** Whether a peer is reserved, or is connected as a validator of the current set. */
+    public boolean isTrusted(PeerId peer) {
+        return peerTable.isReserved(peer) || peerTable.validator(peer).isPresent();
     }
 
     /** The key that a connected peer proved, if it is that of a current validator. */

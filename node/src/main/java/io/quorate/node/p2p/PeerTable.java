@@ -1,6 +1,5 @@
 package io.quorate.node.p2p;
 
-import io.netty.channel.Channel;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.p2p.admission.AdmissionPolicy;
 import io.quorate.node.p2p.admission.Decision;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,9 +39,6 @@ final class PeerTable {
      */
     private static final int OUTBOUND_RANGE_DIVISOR = 8;
 
-    /** Number of untrusted peers' connections that may wait for their peer to close them. They take descriptors, but no slots. */
-    static final int MAX_CLOSING = 32;
-
     /**
      * Each peer has its own rate limit and its own share of the mempool, so a validator must not be many peers. The second
      * node is one that replaces the first, or a duplicate that must be told to stop signing.
@@ -53,7 +48,6 @@ final class PeerTable {
     /** Inbound slots of a closed node for {@linkplain Decision.Provisional provisional} peers. */
     static final int PROVISIONAL_SLOTS = 4;
 
-    private final Semaphore closing = new Semaphore(MAX_CLOSING);
     private final PeerId own;
     private final NetworkConfig config;
     private volatile Set<PeerId> reserved;
@@ -75,15 +69,6 @@ final class PeerTable {
 
     private static Set<PeerId> peers(List<Multiaddr> addresses) {
         return addresses.stream().flatMap(address -> address.peer().stream()).collect(Collectors.toUnmodifiableSet());
-    }
-
-    /** Counts an untrusted peer's connection as one that waits to be closed, until it is. False if too many wait. */
-    boolean mayWaitToClose(Channel channel) {
-        if (!closing.tryAcquire()) {
-            return false;
-        }
-        var unused = channel.closeFuture().addListener(closed -> closing.release());
-        return true;
     }
 
     /** Replaces the reserved peers. */

@@ -21,8 +21,8 @@
  * names are resolved on threads of their own, a slow peer's messages are dropped or the peer is disconnected, and the
  * listener must not block. There is one connection to each peer.
  *
- * <p>May depend on {@code protocol}'s types, codec and ports, on {@code crypto} and on {@code node.transport}; on no
- * other package of the node.
+ * <p>May depend on {@code protocol}'s types, codec and ports, on {@code crypto} and on {@code node.transport} and
+ * {@code node.limits}; on no other package of the node.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.p2p;

@@ -1,13 +1,13 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.transport.Origin;
 
 /** The sender of one request body. */
 public interface Caller {
-    /** The caller's address range. */
-    Origin from();
+    /** The scope that pays for the calls. */
+    ResourceScope from();
 
     /** What the caller may do, and the name of its token. */
     Rights rights();
@@ -27,12 +27,12 @@ public interface Caller {
      *
      * @param share the memory budget of the response
      */
-    static Caller overHttp(Origin from, Rights rights, ByteBudget.Share share) {
+    static Caller overHttp(ResourceScope from, Rights rights, Lease share) {
         return new Http(from, rights, share);
     }
 
     /** A caller over plain HTTP, which cannot get notifications. */
-    record Http(Origin from, Rights rights, ByteBudget.Share share) implements Caller {
+    record Http(ResourceScope from, Rights rights, Lease share) implements Caller {
         private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
         @Override

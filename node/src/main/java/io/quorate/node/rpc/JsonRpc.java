@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.QuotedName;
-import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.StorageException;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -33,29 +31,22 @@ public final class JsonRpc {
     /** Errors echo the id and are sent even when no memory is left for responses, so an id must be short. */
     private static final int MAX_ID_BYTES = 128;
 
-    /** CPU time after which the remaining calls of a remote client's batch are rejected. */
+    /** CPU time after which the remaining calls of a public caller's batch are rejected. */
     static final long REMOTE_BATCH_CPU_NANOS = 250_000_000;
 
     private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
     private final Permissions permissions;
     private final LongSupplier cpuNanos;
-    private final IntSupplier shedding;
 
     /**
      * Creates a dispatcher for these methods.
      *
      * @param maxBatch maximum number of calls in one body
      * @param cpuNanos CPU time used by the calling thread, in nanoseconds
-     * @param shedding the current divisor of a remote batch's CPU time limit
      * @throws IllegalArgumentException if two methods have the same name
      */
-    public JsonRpc(
-            Collection<RpcMethod> methods,
-            Permissions permissions,
-            int maxBatch,
-            LongSupplier cpuNanos,
-            IntSupplier shedding) {
+    public JsonRpc(Collection<RpcMethod> methods, Permissions permissions, int maxBatch, LongSupplier cpuNanos) {
         for (RpcMethod method : methods) {
             if (this.methods.put(method.name(), method) != null) {
                 throw new IllegalArgumentException("duplicate RPC method: " + method.name());
@@ -64,7 +55,6 @@ public final class JsonRpc {
         this.permissions = permissions;
         this.maxBatch = maxBatch;
         this.cpuNanos = cpuNanos;
-        this.shedding = shedding;
     }
 
     /**
@@ -87,15 +77,14 @@ public final class JsonRpc {
         }
     }
 
-    /** Work is charged after each request, so a remote request must not occupy a worker for long. */
+    /** Work is charged after each request, so a public request must not occupy a worker for long. */
     private BooleanSupplier timeLimit(Caller caller) {
-        if (caller.from().equals(Origin.LOOPBACK)) {
+        if (caller.from().isReserved()) {
             return () -> false;
         }
         long begin = cpuNanos.getAsLong();
         AtomicBoolean first = new AtomicBoolean(true);
-        return () ->
-                !first.getAndSet(false) && cpuNanos.getAsLong() - begin > REMOTE_BATCH_CPU_NANOS / shedding.getAsInt();
+        return () -> !first.getAndSet(false) && cpuNanos.getAsLong() - begin > REMOTE_BATCH_CPU_NANOS;
     }
 
     private static RpcError notExecuted(String reason) {

@@ -1,8 +1,11 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.memory.ByteBudget;
-import io.quorate.node.memory.FairQueue;
-import io.quorate.node.transport.Origin;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.WorkerPool;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -15,22 +18,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The RPC's threads. A few run calls from a bounded fair queue. One completes calls that waited for finality, so that
+ * The RPC's threads. A few run calls in fair turns, within {@link Resource#CALL_TIME}. One completes calls that waited for finality, so that
  * they do not queue behind new ones; its queue is bounded by the number of calls that may wait. One runs timers and
  * health checks, which are short.
  */
 public final class Workers implements AutoCloseable {
-    private final FairQueue<Origin> waiting;
-    private final ThreadPoolExecutor calls;
+    /** A caller would not wait longer, and its call would waste a slot. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(30);
+
+    private final Rate time;
+    private final WorkerPool calls;
     private final ThreadPoolExecutor completions;
     private final ScheduledThreadPoolExecutor timers;
 
-    public Workers(int threads, int queued) {
-        waiting = new FairQueue<>(queued, new ByteBudget(0));
-        // Each task here runs the next waiting call. If the queue is full, it has a task for each of them already.
-        calls = new ThreadPoolExecutor(
-                threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(queued), named("rpc-call"));
-        calls.allowCoreThreadTimeOut(true);
+    public Workers(int threads, int queued, LimitTree limits) {
+        time = limits.rate(Resource.CALL_TIME);
+        calls = new WorkerPool(
+                "rpc-call", threads, limits.capacity(Resource.QUEUED_CALLS, Limit.ofCallers(queued)), time::waitNanos);
         completions =
                 new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), named("rpc-completion"));
         timers = new ScheduledThreadPoolExecutor(1, named("rpc-timer"));
@@ -47,18 +51,20 @@ public final class Workers implements AutoCloseable {
     }
 
     /**
-     * Queues a call of a client. If the queue is full, the newest call of the client with the most queued calls is
-     * dropped.
+     * Queues a call, which is delayed while its scope is in debt.
      *
-     * @param refuse runs instead of the call if it is dropped, on any thread
+     * @param refuse runs instead of the call, on any thread, if the queue drops it or the delay is too long
      */
-    public void run(Origin from, Runnable call, Runnable refuse) {
-        if (waiting.add(from, from.network(), new FairQueue.Task(1, 0, call, refuse))
-                && !execute(
-                        calls, () -> waiting.next().ifPresent(next -> next.run().run()))
-                && calls.isShutdown()) {
-            waiting.next().ifPresent(next -> next.dropped().run()); // the server is closing
+    public void run(ResourceScope from, Runnable call, Runnable refuse) {
+        // Refusals are charged too, since a client can cause any number of them.
+        Runnable refused = () -> time.run(from, refuse);
+        if (time.waitNanos(from) > MAX_DELAY.toNanos()) {
+            refused.run();
+            return;
         }
+        long deadline = time.nanos() + MAX_DELAY.toNanos();
+        calls.add(new WorkerPool.Task(
+                from, 1, 1, () -> time.run(from, time.nanos() - deadline > 0 ? refuse : call), refused));
     }
 
     /** Completes a call that waited, to keep the calling thread free; on that thread only if the workers are stopped. */
@@ -97,7 +103,7 @@ public final class Workers implements AutoCloseable {
 
     @Override
     public void close() {
-        calls.shutdownNow();
+        calls.close();
         completions.shutdownNow();
         timers.shutdownNow();
     }

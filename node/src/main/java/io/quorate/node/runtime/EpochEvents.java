@@ -47,7 +47,7 @@ record EpochEvents(
     private void publishSet() {
         new ValidatorSlots(published::sets, network::validators).onEpoch();
         instruments.validatorsChanged(currentSet());
-        verifierPool.onEpoch(); // last, as it depends on who is trusted
+        verifierPool.onEpoch(); // last, as it depends on the scopes of the peers
     }
 
     /** Returns whether the active key has changed. */

@@ -5,14 +5,13 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
-import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
-import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.limits.LimitTree;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -127,8 +126,8 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public UnverifiedMemory unverified() {
-        return parts.unverified;
+    public LimitTree limits() {
+        return parts.limits;
     }
 
     @Override
@@ -216,11 +215,6 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public boolean isOutdated(BlockHeader newest) {
         return parts.health.isOutdated(newest);
-    }
-
-    @Override
-    public int shedding() {
-        return parts.shedding.factor();
     }
 
     @Override

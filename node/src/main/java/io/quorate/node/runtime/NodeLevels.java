@@ -1,7 +1,7 @@
 package io.quorate.node.runtime;
 
 import io.quorate.chain.ChainQueries;
-import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.limits.LimitTree;
 import io.quorate.node.metrics.Levels;
 import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;
@@ -9,7 +9,7 @@ import io.quorate.node.runtime.core.Published;
 import io.quorate.protocol.port.BlockStore;
 
 /** The sources of the gauges that are read at each scrape. */
-record NodeLevels(Published published, PeerNetwork network, BlockStore store, UnverifiedMemory unverified) {
+record NodeLevels(Published published, PeerNetwork network, BlockStore store, LimitTree limits) {
     Levels levels() {
         Runtime runtime = Runtime.getRuntime();
         return new Levels(
@@ -24,7 +24,7 @@ record NodeLevels(Published published, PeerNetwork network, BlockStore store, Un
                 () -> network.peers().stream().filter(PeerInfo::inbound).count(),
                 () -> network.peers().stream().filter(peer -> !peer.inbound()).count(),
                 () -> runtime.totalMemory() - runtime.freeMemory(),
-                unverified::used);
+                limits::unverifiedBytes);
     }
 
     private long inactiveValidators() {

@@ -9,7 +9,7 @@ import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
-import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.limits.LimitTree;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -133,13 +133,8 @@ public interface NodeService {
     /** Whether a node that follows a live chain would have a newer final block than this one by now. */
     boolean isOutdated(BlockHeader newest);
 
-    /** The load shedding factor, which divides the budgets of remote callers; 1 without overload. Cheap. */
-    default int shedding() {
-        return 1;
-    }
-
-    /** The budget that requests share with the messages of peers. */
-    UnverifiedMemory unverified();
+    /** The tree of limits, in which callers have their scopes too. */
+    LimitTree limits();
 
     /** The names of validators. */
     ValidatorNames names();

@@ -2,7 +2,6 @@ package io.quorate.node.runtime;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.ValidatorActivity;
-import io.quorate.node.limits.LoadShedding;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.metrics.NodeMetrics;
 import io.quorate.node.p2p.FailedConnection;
@@ -12,7 +11,6 @@ import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.node.runtime.core.VerifierPool;
 import io.quorate.node.snapshot.SnapshotService;
-import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.PeerRateLimiter;
 import io.quorate.protocol.types.Message;
@@ -22,7 +20,6 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Passes the network's events on to the parts of the node: messages to the verifiers, within each peer's rate limit.
@@ -38,8 +35,7 @@ record PeerEvents(
         PeerHeights heights,
         UnreachableBootnodes unreachableBootnodes,
         SnapshotService snapshots,
-        LoadShedding loadShedding,
-        Predicate<PeerId> isUntrusted,
+
         PeerLog log,
         NodeMetrics metrics)
         implements PeerNetwork.Listener {
@@ -76,7 +72,7 @@ record PeerEvents(
     @Override
     public void received(PeerId peer, Message message, int bytes) {
         validators.apply(peer).ifPresent(key -> activity.received(key, message.signatureCount()));
-        if (!rateLimiter.admit(peer, message) || isShed(peer, message)) {
+        if (!rateLimiter.admit(peer, message)) {
             return;
         }
         if (message instanceof Message.SnapshotMessage request) {
@@ -85,20 +81,6 @@ record PeerEvents(
             heights.received(peer, message);
             verifierPool.receive(peer, message);
         }
-    }
-
-    /** Stored data is read on threads that serve validators too, so the time of those threads can't be limited. */
-    private boolean isShed(PeerId peer, Message message) {
-        boolean asksForStoredData = message instanceof Message.RangeRequest
-                || message instanceof Message.BlockRequest
-                || (message instanceof Message.SnapshotMessage snapshot
-                        && SnapshotContent.expectsReply(snapshot.content()));
-        return asksForStoredData && isUntrusted.test(peer) && !loadShedding.admitsRequest();
-    }
-
-    @Override
-    public int shedding() {
-        return loadShedding.factor();
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.limits.LimitTree;
 import io.quorate.node.p2p.NetworkConfig;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.connection.MessageCodec;
@@ -25,7 +25,7 @@ final class PeerNetworks {
 
     private PeerNetworks() {}
 
-    static PeerNetwork create(NodeConfig config, NodeKeys keys, SignatureScheme scheme, UnverifiedMemory unverified) {
+    static PeerNetwork create(NodeConfig config, NodeKeys keys, SignatureScheme scheme, LimitTree limits) {
         Genesis genesis = config.genesis();
         try {
             NetworkConfig settings = NetworkConfig.listeningOn(config.network().listen())
@@ -43,7 +43,7 @@ final class PeerNetworks {
                     new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, keys.validator()::active),
                     settings,
                     MessageCodec.within(Limits.of(scheme)),
-                    unverified.of(UnverifiedMemory.Holder.PARTIAL_MESSAGES));
+                    limits);
             network.admit(PeerAdmission.atGenesis(config));
             return network;
         } catch (IllegalArgumentException e) {

@@ -16,14 +16,15 @@ import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.limits.LimitTree;
 import io.quorate.node.log.ModuleErrorLog;
-import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.node.snapshot.Stores;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
@@ -60,7 +61,7 @@ import java.util.function.BooleanSupplier;
 public final class StoppedNode implements NodeService, AutoCloseable {
     private static final String STOPPED = "this node " + NodeSigning.STOPPED.text();
 
-    private final UnverifiedMemory unverified = new UnverifiedMemory(0);
+    private final LimitTree limits = new LimitTree(Clocks.system());
     private final Genesis genesis;
     private final Chain chain;
     private final Resources resources;
@@ -135,8 +136,8 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public UnverifiedMemory unverified() {
-        return unverified;
+    public LimitTree limits() {
+        return limits;
     }
 
     @Override

@@ -20,16 +20,15 @@ import io.quorate.node.health.UnknownOwner;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.limits.DiskReserve;
-import io.quorate.node.limits.LateBlocks;
-import io.quorate.node.limits.LoadShedding;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.log.DiskLog;
 import io.quorate.node.log.HealthLog;
 import io.quorate.node.log.LogObserver;
 import io.quorate.node.log.ModuleErrorLog;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.log.StartupLog;
-import io.quorate.node.memory.UnverifiedMemory;
-import io.quorate.node.memory.UnverifiedMemory.Holder;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.clients.BacklogLimit;
@@ -43,6 +42,7 @@ import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.node.runtime.core.TimerQueue;
 import io.quorate.node.runtime.core.VerifierPool;
 import io.quorate.node.snapshot.SnapshotService;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.PeerRateLimiter;
@@ -61,7 +61,6 @@ import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.sync.ValidatorLag;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Parameters;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
@@ -97,7 +96,7 @@ final class Wiring {
     final FinalityWaiters finalityWaiters;
     final Maintenance maintenance;
     final Instrumentation instruments;
-    final LoadShedding shedding;
+
     final HealthMonitor health;
     final DiskReserve diskReserve;
     final DiskMonitor diskMonitor;
@@ -107,7 +106,8 @@ final class Wiring {
     final RecentObserver recent = new RecentObserver(System::nanoTime, InstantSource.system());
     final Termination termination = new Termination();
     final Inbox inbox = new Inbox();
-    final UnverifiedMemory unverified;
+
+    final LimitTree limits = new LimitTree(Clocks.system());
     private final PeerLog peerLog = new PeerLog(System::nanoTime);
     private final VerifierPool verifierPool;
     private final HealthLog healthLog = new HealthLog(System::nanoTime);
@@ -122,7 +122,7 @@ final class Wiring {
     Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Resources resources) {
         this.genesis = config.genesis();
         LoadedChain loaded = Chains.load(genesis, config.modules());
-        this.unverified = new UnverifiedMemory(Parameters.MAX_LIMITS.bytes());
+
         BasePath base = resources.add(BasePath.lock(config.storage().basePath()));
         StoreOpener opener = resources.add(new StoreOpener(config, base));
         opener.check();
@@ -138,7 +138,7 @@ final class Wiring {
                 loaded,
                 base,
                 keys.validator()::holds);
-        this.store = resources.add(opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, unverified)));
+        this.store = resources.add(opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, limits)));
         FileSigningJournal journal =
                 resources.add(FileSigningJournal.open(base, genesis.chain(), JournalLimits.DEFAULT));
         this.events = resources.add(TimerThread.named("events"));
@@ -152,7 +152,7 @@ final class Wiring {
         this.instruments = resources.add(new Instrumentation(names, base.root()));
         SignatureScheme votes = instruments.counted(scheme);
         this.chain = loaded.create(votes, new ModuleErrorLog(System::nanoTime));
-        this.network = PeerNetworks.create(config, keys, votes, unverified);
+        this.network = PeerNetworks.create(config, keys, votes, limits);
         PeerHeights heights = new PeerHeights();
         this.peers = new ConnectedPeers(network, heights, names, published);
         this.unreachableBootnodes = UnreachableBootnodes.of(config.network(), network.id(), System::nanoTime);
@@ -167,23 +167,22 @@ final class Wiring {
         this.diskMonitor = new DiskMonitor(store.pendingWrite()::current, store::damage);
         CertifiedSubjects certified = new CertifiedSubjects(published::position);
         BooleanSupplier isValidator = () -> published.snapshot().self().isPresent();
-        LateBlocks lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime, System::currentTimeMillis);
-        this.shedding = new LoadShedding(() -> lateBlocks.isLate() && isValidator.getAsBoolean(), System::nanoTime);
+
         TransactionFilter filter = new TransactionFilter(new GuardedApplication(chain), store);
         this.verifierPool = resources.add(new VerifierPool(
-                new Ingress(verifier, keys.validator()::holds, certified, unverified.of(Holder.NEXT_EPOCH)::resize)
+                new Ingress(
+                                verifier,
+                                keys.validator()::holds,
+                                certified,
+                                limits.capacity(Resource.NEXT_EPOCH).open(ResourceScope.NODE, 0)::resize)
                         .checking(genesis.access(), filter::admits),
                 inbox,
-                certified,
-                network::untrustedOrigin,
-                network::validator,
+                network::scope,
                 transaction -> filter.dropsUntrusted(
                         transaction, new BlockTime(System.currentTimeMillis()), diskReserve.isReached()),
                 isValidator,
-                shedding::factor,
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
-                unverified,
-                System::nanoTime));
+                limits));
         // On a development chain the node's own account key may be the owner.
         List<PublicKey> owners = Stream.concat(
                         config.identity().owners().stream(),
@@ -237,7 +236,7 @@ final class Wiring {
 
         TimerQueue timers = new TimerQueue(System::nanoTime);
         Observer observer = new Observers(
-                List.of(instruments.observer(), new LogObserver(names), recent, activity, lag, lateBlocks),
+                List.of(instruments.observer(), new LogObserver(names), recent, activity, lag),
                 List.of(certified, verifierPool, transactionIntake, backlog, finalityWaiters, termination));
         ReplicaConfig replicaConfig = new ReplicaConfig(genesis, MEMPOOL)
                 .withDoppelgangerCheck(config.voting().doppelgangerCheck())
@@ -267,7 +266,7 @@ final class Wiring {
         snapshots.serve(store, config.storage().servedSnapshotInterval());
         resources.add(replicaThread::stop);
 
-        instruments.metrics().show(new NodeLevels(published, network, store, unverified).levels());
+        instruments.metrics().show(new NodeLevels(published, network, store, limits).levels());
         instruments.metrics().showDisk(diskMonitor::health);
         epochs.onStart();
         PeerAdmission admission = new PeerAdmission(config, network, store, published::sets, health::isOutdated);
@@ -285,8 +284,6 @@ final class Wiring {
                         heights,
                         unreachableBootnodes,
                         snapshots,
-                        shedding,
-                        peer -> network.untrustedOrigin(peer).isPresent(),
                         peerLog,
                         instruments.metrics()),
                 config);
@@ -319,7 +316,6 @@ final class Wiring {
         resources
                 .add(TimerThread.named("disk-monitor"))
                 .every(DiskMonitor.INTERVAL, () -> diskLog.report(diskMonitor.sample()));
-        resources.add(TimerThread.named("load")).every(LoadShedding.INTERVAL, shedding::sample);
     }
 
     private Duration blockInterval() {
@@ -332,6 +328,7 @@ final class Wiring {
         instruments.report(current);
         instruments.report(network.traffic());
         instruments.reportDropped(verifierPool.dropped(), inbox.dropped());
+        instruments.report(limits);
         instruments.reportDuplicates(verifierPool.repeated());
     }
 

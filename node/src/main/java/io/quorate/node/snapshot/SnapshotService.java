@@ -4,7 +4,10 @@ import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope.Level;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
@@ -54,8 +57,7 @@ public final class SnapshotService implements AutoCloseable {
     private final PeerNetwork network;
     private final SnapshotSync sync;
     private final SnapshotServer server;
-    private final ByteBudget ofTrusted = new ByteBudget(2L * SnapshotMessage.MAX_BYTES);
-    private final ByteBudget ofUntrusted = new ByteBudget(2L * SnapshotMessage.MAX_BYTES);
+    private final Capacity queue;
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1,
             task -> {
@@ -97,6 +99,14 @@ public final class SnapshotService implements AutoCloseable {
             Consumer<Throwable> onFatal) {
         this.config = setup.config();
         this.network = network;
+        long bytes = 2L * SnapshotMessage.MAX_BYTES;
+        // Whoever asks without end must not keep out the parts that another member serves.
+        this.queue = network.limits()
+                .capacity(
+                        Resource.SNAPSHOT_QUEUE,
+                        Limit.of(Level.MEMBERS, 2 * bytes)
+                                .and(Level.MEMBER, bytes)
+                                .and(Level.PUBLIC, bytes));
         this.onStatus = onStatus;
         this.onFatal = onFatal;
         this.sync = new SnapshotSync(
@@ -126,7 +136,7 @@ public final class SnapshotService implements AutoCloseable {
     }
 
     private boolean isTrusted(PeerId peer) {
-        return network.untrustedOrigin(peer).isEmpty();
+        return network.isTrusted(peer);
     }
 
     /** Takes snapshots of the store from now on, every {@code interval} heights. Call this before the replica starts. */
@@ -154,14 +164,13 @@ public final class SnapshotService implements AutoCloseable {
 
     /** Queues a message that the rate limiter has admitted. Never blocks. */
     public void received(PeerId peer, SnapshotMessage message) {
-        ByteBudget budget = isTrusted(peer) || network.isNamed(peer) ? ofTrusted : ofUntrusted;
+
         int bytes = Math.max(MIN_MESSAGE_BYTES, message.content().length);
-        if (budget.tryReserve(bytes)) {
-            thread.execute(() -> {
-                budget.release(bytes);
-                step(Ingress.snapshot(peer, message));
-            });
-        }
+        queue.reserve(network.scope(peer), bytes)
+                .ifPresent(lease -> thread.execute(() -> {
+                    lease.close();
+                    step(Ingress.snapshot(peer, message));
+                }));
     }
 
     /** Connections are polled, so that their changes need no queue while a step takes long. */

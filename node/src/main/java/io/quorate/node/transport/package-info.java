@@ -1,5 +1,5 @@
 /**
- * What peer and HTTP connections share: the choice of Netty transport, and the address ranges that quotas count by. Depends on
+ * What peer and HTTP connections share: the choice of Netty transport, and the address ranges that limits count by. Depends on
  * nothing but Netty.
  */
 @org.jspecify.annotations.NullMarked

@@ -16,10 +16,16 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.util.ReferenceCountUtil;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.ReadThrottle;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.ResourceScope.Level;
 import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
-import io.quorate.node.transport.WorkBudget;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -40,8 +46,14 @@ class SocketConnectionTest {
     private static final SocketLimits LIMITS =
             new SocketLimits(1_000, 4, 100_000, 150_000, 10, Duration.ofSeconds(20), TIMEOUT);
 
-    private final SocketConnection.Shared shared = new SocketConnection.Shared(LIMITS);
-    private final ByteBudget budget = new ByteBudget(1_500);
+    private final SocketConnection.Shared shared = shared();
+    private final Capacity budget = new Capacity(Limit.of(Level.NODE, 1_500));
+
+    private static SocketConnection.Shared shared() {
+        LimitTree tree = new LimitTree(Clocks.system());
+        LIMITS.applyTo(tree);
+        return new SocketConnection.Shared(tree);
+    }
 
     /** A client that can stop reading. */
     private final class Peer extends ChannelOutboundHandlerAdapter {
@@ -61,7 +73,7 @@ class SocketConnectionTest {
             channel.freezeTime();
             channel.pipeline().addLast(this);
             connection = Objects.requireNonNull(
-                    SocketConnection.reserve(channel, Origin.LOOPBACK, LIMITS, shared, budget.share(0)));
+                    SocketConnection.reserve(channel, LIMITS, shared, budget.open(ResourceScope.LOCAL, 0)));
             connection.join(channel.pipeline());
             if (!hasReadHandshake) {
                 return;
@@ -149,10 +161,11 @@ class SocketConnectionTest {
     @Test
     void aClientPaysForItsAnswers() {
         AtomicLong cpu = new AtomicLong();
-        WorkBudget time =
-                new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpu.addAndGet(1_000_000_000)));
+        Rate time = new Rate(
+                Resource.HTTP_TIME.limit(),
+                new Clocks(InstantSource.system(), () -> 0, () -> cpu.addAndGet(1_000_000_000)));
         Peer peer = new Peer(true);
-        peer.channel.pipeline().addLast(new ReadGate(time, Origin.named("greedy"), 1));
+        peer.channel.pipeline().addLast(new ReadThrottle(time, ResourceScope.publicHost(Origin.named("greedy"))));
 
         peer.send(10);
         assertThat(peer.channel.config().isAutoRead())

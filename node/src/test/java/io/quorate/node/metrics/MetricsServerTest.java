@@ -8,6 +8,8 @@ import io.netty.buffer.ByteBufAllocatorMetric;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.quorate.node.http.PortInUseException;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.transport.Clocks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,7 +32,7 @@ class MetricsServerTest {
 
     @Test
     void theScrapeIsServedAsPrometheusText() throws Exception {
-        try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n", () -> 1)) {
+        try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n", new LimitTree(Clocks.system()))) {
             HttpResponse<String> response = get(server, "/metrics");
             assertThat(response.statusCode()).isEqualTo(200);
             assertThat(response.headers().firstValue("content-type").orElseThrow())
@@ -43,7 +45,7 @@ class MetricsServerTest {
     /** operations.md, Metrics: protection against DNS rebinding. */
     @Test
     void onTheLoopbackOtherHostNamesAreRefused() throws Exception {
-        try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n", () -> 1)) {
+        try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n", new LimitTree(Clocks.system()))) {
             assertThat(statusLine(server, "localhost:9615")).isEqualTo("HTTP/1.1 200 OK");
             assertThat(statusLine(server, "evil.example")).isEqualTo("HTTP/1.1 403 Forbidden");
         }
@@ -55,7 +57,7 @@ class MetricsServerTest {
         int length = 16 << 20;
         ByteBufAllocatorMetric pool = ((ByteBufAllocatorMetricProvider) ByteBufAllocator.DEFAULT).metric();
         long before = pool.usedDirectMemory();
-        try (MetricsServer server = MetricsServer.start(ANY, () -> "#".repeat(length), () -> 1);
+        try (MetricsServer server = MetricsServer.start(ANY, () -> "#".repeat(length), new LimitTree(Clocks.system()));
                 Socket socket = new Socket()) {
             socket.setReceiveBufferSize(4_096);
             socket.setSoTimeout(30_000);
@@ -87,11 +89,12 @@ class MetricsServerTest {
 
     @Test
     void aTakenPortIsAnErrorUnlessTheNextFreeOneIsAskedFor() throws Exception {
-        try (MetricsServer first = MetricsServer.start(ANY, () -> "", () -> 1)) {
-            assertThatThrownBy(() -> MetricsServer.start(first.address(), () -> "", () -> 1))
+        try (MetricsServer first = MetricsServer.start(ANY, () -> "", new LimitTree(Clocks.system()))) {
+            assertThatThrownBy(() -> MetricsServer.start(first.address(), () -> "", new LimitTree(Clocks.system())))
                     .isInstanceOf(PortInUseException.class)
                     .hasMessageContaining("" + first.address().getPort());
-            try (MetricsServer second = MetricsServer.startFrom(first.address(), () -> "", () -> 1)) {
+            try (MetricsServer second =
+                    MetricsServer.startFrom(first.address(), () -> "", new LimitTree(Clocks.system()))) {
                 assertThat(second.address().getPort())
                         .isGreaterThan(first.address().getPort());
             }
@@ -102,7 +105,7 @@ class MetricsServerTest {
     @Test
     void otherListenErrorsAreNotReportedAsATakenPort() {
         InetSocketAddress elsewhere = new InetSocketAddress("192.0.2.1", 9615);
-        assertThatThrownBy(() -> MetricsServer.startFrom(elsewhere, () -> "", () -> 1))
+        assertThatThrownBy(() -> MetricsServer.startFrom(elsewhere, () -> "", new LimitTree(Clocks.system())))
                 .isInstanceOf(IOException.class)
                 .isNotInstanceOf(PortInUseException.class)
                 .hasMessageStartingWith("cannot listen on 192.0.2.1 port 9615 (");

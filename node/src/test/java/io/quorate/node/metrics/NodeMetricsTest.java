@@ -59,6 +59,7 @@ class NodeMetricsTest {
             "storage_stall_seconds",
             "signature_verifications_total",
             "messages_dropped_total",
+            "limit_exceeded_total",
             "jvm_memory_used_bytes",
             "process_cpu_usage");
 

@@ -3,14 +3,23 @@ package io.quorate.node.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.ReadThrottle;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.ResourceScope.Level;
+import io.quorate.node.limits.TestClocks;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameDecoder;
 import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.identity.Hello;
+import io.quorate.node.transport.Origin;
 import io.quorate.protocol.codec.Limits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +57,7 @@ class ClosedConnectionTest {
         assertThat(channel.runScheduledPendingTasks()).isEqualTo(NO_TIMER);
     }
 
-    /** A replaced connection outlives its successor by a second. Nobody would release what its messages take. */
+    /** A replaced connection may outlive its successor. Nobody would release what its messages take. */
     @Test
     void nothingIsReadFromAPeerThatCountsAsDisconnected() {
         EmbeddedChannel channel = new EmbeddedChannel();
@@ -62,6 +71,45 @@ class ClosedConnectionTest {
         assertThat(connection.info().bytesIn()).isZero();
     }
 
+    /** What the peer sent before it chose the other connection may wait in the kernel for as long as reading is paused. */
+    @Test
+    void aReplacedConnectionStaysOpenUntilItsPausedReadingHasCaughtUp() {
+        TestClocks time = new TestClocks();
+        Duration pause = Duration.ofMinutes(5);
+        Rate rate = new Rate(Limit.of(Level.PUBLIC, 1).perSecond(Duration.ZERO, pause), time.clocks());
+        ResourceScope indebted = ResourceScope.publicHost(Origin.UNKNOWN);
+        rate.charge(indebted, pause.toSeconds());
+        EmbeddedChannel channel = new EmbeddedChannel(new ReadThrottle(rate, indebted));
+        channel.freezeTime();
+        PeerConnection connection = connection(channel);
+        FrameDecoder decoder = new FrameDecoder(MessageCodec.within(Limits.WIDEST));
+        decoder.open();
+        channel.pipeline().addLast(decoder, connection);
+        PeerConnection successor = connection(new EmbeddedChannel());
+        assertThat(environment.peerTable().register(successor, old -> {})).isEmpty();
+
+        connection.replaceBy(successor);
+        pass(channel, time, pause.minusSeconds(1));
+        assertThat(channel.config().isAutoRead()).isFalse();
+        pass(channel, time, Duration.ofSeconds(2));
+
+        assertThat(channel.config().isAutoRead()).isTrue();
+        channel.writeInbound(Frame.encode(channel.alloc(), FrameKind.PING, new byte[0]));
+        assertThat(connection.info().bytesIn()).isPositive();
+
+        pass(channel, time, config.times().handshake().multipliedBy(2));
+        assertThat(channel.isOpen()).as("the peer never closes it").isFalse();
+    }
+
+    private static void pass(EmbeddedChannel channel, TestClocks time, Duration duration) {
+        for (long second = 0; second < duration.toSeconds(); second++) {
+            channel.runPendingTasks();
+            time.pass(Duration.ofSeconds(1));
+            channel.advanceTimeBy(1, TimeUnit.SECONDS);
+        }
+        channel.runPendingTasks();
+    }
+
     @Test
     void fewConnectionsOfUntrustedPeersWaitToBeClosed() {
         for (int round = 0; round < 2; round++) {
@@ -72,7 +120,7 @@ class ClosedConnectionTest {
                 channel.runPendingTasks();
             }
 
-            assertThat(channels).filteredOn(EmbeddedChannel::isOpen).hasSize(PeerTable.MAX_CLOSING);
+            assertThat(channels).filteredOn(EmbeddedChannel::isOpen).hasSize(32);
             channels.forEach(ClosedConnectionTest::close);
         }
     }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.p2p.OutboundQueue.Offer;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameKind;
@@ -12,6 +14,7 @@ import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.PartialMessages;
 import io.quorate.node.p2p.connection.Priority;
 import io.quorate.node.p2p.connection.Reassembly;
+import io.quorate.node.transport.Origin;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.MessageKind;
 import java.util.ArrayList;
@@ -19,14 +22,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OutboundQueueTest {
     private static final int LANE_BYTES = 200_000;
 
-    private final SendBudget budget = new SendBudget(10 * LANE_BYTES);
+    private static final long PUBLIC_BYTES = 32 << 20;
+    private static final ResourceScope VALIDATOR = ResourceScope.validatorOf("bob");
+    private static final ResourceScope PUBLIC = ResourceScope.publicHost(Origin.UNKNOWN);
+
+    private final Capacity budget = new Capacity(Resource.SEND_QUEUE.limit());
     private final OutboundQueue queue = new OutboundQueue(
-            new NetworkConfig.Limits(1, 1, 1, LANE_BYTES, LANE_BYTES, LANE_BYTES, 100, 1), budget, () -> false);
+            new NetworkConfig.Limits(1, 1, 1, LANE_BYTES, LANE_BYTES, LANE_BYTES, 100, 1), budget, () -> VALIDATOR);
 
     @Test
     void aVoteWaitsForOneChunkAtMost() {
@@ -95,38 +103,38 @@ class OutboundQueueTest {
 
     @Test
     void fewProposalsWaitForAnUntrustedPeer() {
-        OutboundQueue untrusted = new OutboundQueue(NetworkConfig.Limits.defaults(), budget, () -> true);
+        OutboundQueue untrusted = new OutboundQueue(NetworkConfig.Limits.defaults(), budget, () -> PUBLIC);
         for (int sent = 0; sent < 50; sent++) {
             assertThat(untrusted.offer(MessageKind.PROPOSAL, message(MessageKind.PROPOSAL, 500_000)))
                     .isEqualTo(Offer.QUEUED);
         }
-        assertThat(untrusted.bytes()).isLessThanOrEqualTo(SendBudget.UNTRUSTED_BYTES);
+        assertThat(untrusted.bytes()).isLessThanOrEqualTo(OutboundQueue.PUBLIC_LANE_BYTES);
     }
 
     @Test
-    void untrustedPeersUseAtMostHalfOfTheSendBudget() {
+    void publicPeersThatDoNotReadHoldABoundedAmountAndStarveNobody() {
         NetworkConfig.Limits usual = NetworkConfig.Limits.defaults();
-        SendBudget shared = new SendBudget(SendBudget.BYTES);
+        Capacity shared = new Capacity(Resource.SEND_QUEUE.limit());
         byte[] block = message(MessageKind.BLOCK_RESPONSE, 500_000);
         List<OutboundQueue> untrustedPeers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            OutboundQueue untrusted = new OutboundQueue(usual, shared, () -> true);
+            OutboundQueue untrusted = new OutboundQueue(usual, shared, () -> PUBLIC);
             untrustedPeers.add(untrusted);
             for (int sent = 0; sent < 50; sent++) {
                 untrusted.offer(MessageKind.BLOCK_RESPONSE, block);
             }
-            assertThat(untrusted.bytes()).isLessThanOrEqualTo(SendBudget.UNTRUSTED_BYTES);
+            assertThat(untrusted.bytes()).isLessThanOrEqualTo(OutboundQueue.PUBLIC_LANE_BYTES);
         }
-        assertThat(shared.used()).isPositive().isLessThanOrEqualTo(SendBudget.BYTES / 2);
+        assertThat(shared.used()).isPositive().isLessThanOrEqualTo(PUBLIC_BYTES);
 
         assertThat(untrustedPeers.stream().mapToLong(OutboundQueue::bytes).sum())
-                .isLessThanOrEqualTo(SendBudget.BYTES / 2 + 50L * block.length);
+                .isLessThanOrEqualTo(PUBLIC_BYTES + 50L * block.length);
 
-        OutboundQueue follower = new OutboundQueue(usual, shared, () -> true);
+        OutboundQueue follower = new OutboundQueue(usual, shared, () -> PUBLIC);
         assertThat(follower.offer(MessageKind.BLOCK_RESPONSE, block)).isEqualTo(Offer.QUEUED);
         assertThat(follower.offer(MessageKind.BLOCK_RESPONSE, block)).isEqualTo(Offer.DROPPED);
 
-        OutboundQueue validator = new OutboundQueue(usual, shared, () -> false);
+        OutboundQueue validator = new OutboundQueue(usual, shared, () -> VALIDATOR);
         for (int sent = 0; sent < 20; sent++) {
             assertThat(validator.offer(MessageKind.BLOCK_RESPONSE, block)).isEqualTo(Offer.QUEUED);
         }
@@ -137,23 +145,30 @@ class OutboundQueueTest {
     }
 
     @Test
-    void whatWaitsForValidatorsIsNotTakenFromTheHalfOfUntrustedPeers() {
-        SendBudget shared = new SendBudget(100);
-        assertThat(shared.tryTake(50, false)).isTrue();
-        assertThat(shared.tryTake(50, true)).isTrue();
-        assertThat(shared.tryTake(1, false)).isFalse();
-        shared.release(50, false);
-        assertThat(shared.tryTake(1, true)).isFalse();
+    void allNodesOfAMemberShareOneBudgetAndLeaveItsValidatorItsProposals() {
+        NetworkConfig.Limits usual = NetworkConfig.Limits.defaults();
+        byte[] proposal = message(MessageKind.PROPOSAL, 500_000);
+        for (int i = 0; i < 16; i++) {
+            ResourceScope scope = ResourceScope.nodesOf("bob").connection("" + i);
+            OutboundQueue node = new OutboundQueue(usual, budget, () -> scope);
+            IntStream.range(0, 40).forEach(sent -> node.offer(MessageKind.PROPOSAL, proposal));
+        }
+        OutboundQueue validator = new OutboundQueue(usual, budget, () -> VALIDATOR);
+
+        IntStream.range(0, 40).forEach(sent -> validator.offer(MessageKind.PROPOSAL, proposal));
+
+        assertThat(budget.used()).isPositive().isLessThanOrEqualTo(16 << 20);
+        assertThat(validator.dropped()).isZero();
     }
 
     @Test
     void theVotesAndProposalsForAllUntrustedPeersShareOneBudget() {
-        SendBudget shared = new SendBudget(SendBudget.BYTES);
+        Capacity shared = new Capacity(Resource.SEND_QUEUE.limit());
         byte[] proposal = message(MessageKind.PROPOSAL, 500_000);
         byte[] certificate = message(MessageKind.CERTIFICATE, 10_000);
         List<OutboundQueue> untrustedPeers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            OutboundQueue untrusted = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> true);
+            OutboundQueue untrusted = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> PUBLIC);
             untrustedPeers.add(untrusted);
             for (int sent = 0; sent < 200; sent++) {
                 untrusted.offer(MessageKind.PROPOSAL, proposal);
@@ -161,9 +176,9 @@ class OutboundQueueTest {
             }
         }
         assertThat(untrustedPeers.stream().mapToLong(OutboundQueue::bytes).sum())
-                .isLessThanOrEqualTo(SendBudget.BYTES / 2 + 50 * 2 * SendBudget.FREE_BYTES);
+                .isLessThanOrEqualTo(PUBLIC_BYTES + 50 * 2 * OutboundQueue.FREE_BYTES);
 
-        OutboundQueue follower = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> true);
+        OutboundQueue follower = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> PUBLIC);
         assertThat(follower.offer(MessageKind.PROPOSAL, message(MessageKind.PROPOSAL, 1 << 20)))
                 .isEqualTo(Offer.QUEUED);
         for (int sent = 0; sent < 50; sent++) {
@@ -202,9 +217,9 @@ class OutboundQueueTest {
     void reassemblyRestoresChunkedMessages() {
         long seed = 7;
         Random random = new Random(seed);
-        PartialMessages partial = new PartialMessages(new ByteBudget(24L << 20), () -> 0);
+        PartialMessages partial = new PartialMessages(new Capacity(Resource.PARTIAL_MESSAGES.limit()), () -> 0);
         Reassembly reassembly =
-                new Reassembly(MessageCodec.within(Limits.WIDEST), Priority.BULK, partial, () -> true, task -> {});
+                new Reassembly(MessageCodec.within(Limits.WIDEST), Priority.BULK, partial, () -> PUBLIC, task -> {});
         for (int round = 0; round < 200; round++) {
             byte[] message = new byte[1 + random.nextInt(150_000)];
             random.nextBytes(message);

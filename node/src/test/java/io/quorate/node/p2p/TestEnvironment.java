@@ -1,6 +1,8 @@
 package io.quorate.node.p2p;
 
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Resource;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.PartialMessages;
 import io.quorate.node.p2p.connection.Traffic;
@@ -9,6 +11,7 @@ import io.quorate.node.p2p.discovery.PeerBook;
 import io.quorate.node.p2p.discovery.PeerExchange;
 import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Identity;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
@@ -43,8 +46,8 @@ final class TestEnvironment {
                         config.times().maxBan()),
                 new PeerExchange(
                         new OwnRecord(own, listen, List.of(), config.reservedOnly()), book, () -> {}, System::nanoTime),
-                new SendBudget(SendBudget.BYTES),
-                new PartialMessages(new ByteBudget(24L << 20), System::nanoTime),
+                new LimitTree(Clocks.system()),
+                new PartialMessages(new Capacity(Resource.PARTIAL_MESSAGES.limit()), System::nanoTime),
                 (peer, peerFault, reason) -> {},
                 () -> {});
     }

@@ -3,11 +3,12 @@ package io.quorate.node.p2p;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.LimitTree;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Message;
@@ -53,7 +54,7 @@ public final class TestPeer implements AutoCloseable {
     private final PeerNetwork network;
 
     private TestPeer(Identity identity, NetworkConfig config, MessageCodec codec) throws IOException {
-        network = new PeerNetwork(identity, config, codec, new ByteBudget(24L << 20));
+        network = new PeerNetwork(identity, config, codec, new LimitTree(Clocks.system()));
         network.start(new Recorder());
     }
 

@@ -8,8 +8,12 @@ import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.values.KvOperation;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -36,19 +40,18 @@ class AnonymousCallsTest {
     @Test
     void callsForAFinalTransactionDoNotQueueUpWithItsBlock() {
         try (RpcHarness rpc = new RpcHarness(directory).withLedger();
-                Workers workers = new Workers(1, 1)) {
+                Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()))) {
             Transaction done = transaction(rpc, 0);
             assertThat(rpc.answer(submit(done, 30_000)).at("/result/height").isNumber())
                     .isTrue();
             JsonRpc calls = new JsonRpc(
-                    MethodsFixture.of(rpc.node, directory, workers),
-                    new Permissions(name -> name),
-                    100,
-                    () -> 0,
-                    () -> 1);
+                    MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
-            Caller caller = Caller.overHttp(Origin.named("far"), Rights.DEVELOPER, new ByteBudget(1 << 20).share(0));
+            Caller caller = Caller.overHttp(
+                    ResourceScope.publicHost(Origin.named("far")),
+                    Rights.DEVELOPER,
+                    new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0));
 
             for (String call :
                     List.of(submit(done, 30_000), call("tx.wait", done.id().toString(), 30_000))) {
@@ -62,20 +65,19 @@ class AnonymousCallsTest {
     @Test
     void aSubmittedTransactionIsAwaitedBeforeTheThreadThatAnswersAllBatchesGetsToIt() {
         try (RpcHarness rpc = new RpcHarness(directory);
-                Workers workers = new Workers(1, 1)) {
+                Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()))) {
             Transaction pending = transaction(rpc, 0);
             JsonRpc calls = new JsonRpc(
-                    MethodsFixture.of(rpc.node, directory, workers),
-                    new Permissions(name -> name),
-                    100,
-                    () -> 0,
-                    () -> 1);
+                    MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
 
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
                     submit(pending, 30_000).getBytes(StandardCharsets.UTF_8),
-                    Caller.overHttp(Origin.named("far"), Rights.DEVELOPER, new ByteBudget(1 << 20).share(0)));
+                    Caller.overHttp(
+                            ResourceScope.publicHost(Origin.named("far")),
+                            Rights.DEVELOPER,
+                            new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)));
 
             int waiting = rpc.node.waiting();
             rpc.node.seal(List.of(pending), List.of(new TransactionResult.Ok(pending.id(), List.of())));
@@ -89,19 +91,20 @@ class AnonymousCallsTest {
     }
 
     @Test
-    void callersWithoutATokenAddToTheChainNoFasterThanUntrustedPeers() {
+    void callersWithoutATokenAddToTheChainWithinThePublicRate() {
         RpcConfig open =
                 RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
         try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
-            assertThat(taken(rpc, 40, i -> "10.0.0." + i))
-                    .as("one network: half the burst, of which it pays for the blocks too")
-                    .isEqualTo(31);
+            assertThat(taken(rpc, 60, i -> "10.0.0." + i))
+                    .as("the hosts of one network: three quarters of the burst")
+                    .isEqualTo(48);
             assertThat(taken(rpc, 40, i -> "11." + i + ".0.1"))
                     .as("all others: the rest")
-                    .isEqualTo(30);
+                    .isEqualTo(16);
             assertThat(rpc.answer(submit(transaction(rpc, 0), 0)).has("result"))
-                    .as("this machine")
-                    .isTrue();
+                    .as("this machine, without a token")
+                    .isFalse();
+            assertThat(isTakenWithToken(rpc)).isTrue();
 
             rpc.pass(Duration.ofSeconds(1));
             assertThat(taken(rpc, 10, i -> "12." + i + ".0.1")).isEqualTo(4);
@@ -126,19 +129,18 @@ class AnonymousCallsTest {
     @Test
     void aLongResultIsNotWrittenOnTheThreadThatReportsFinality() {
         try (RpcHarness rpc = new RpcHarness(directory);
-                Workers workers = new Workers(1, 2)) {
+                Workers workers = new Workers(1, 2, new LimitTree(Clocks.system()))) {
             Transaction awaited = transaction(rpc, 0);
             JsonRpc calls = new JsonRpc(
-                    MethodsFixture.of(rpc.node, directory, workers),
-                    new Permissions(name -> name),
-                    100,
-                    () -> 0,
-                    () -> 1);
+                    MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
-            workers.run(Origin.LOOPBACK, busy::join, () -> {});
+            workers.run(ResourceScope.LOCAL, busy::join, () -> {});
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
                     call("tx.wait", awaited.id().toString(), 30_000).getBytes(StandardCharsets.UTF_8),
-                    Caller.overHttp(Origin.named("far"), Rights.DEVELOPER, new ByteBudget(1 << 20).share(0)));
+                    Caller.overHttp(
+                            ResourceScope.publicHost(Origin.named("far")),
+                            Rights.DEVELOPER,
+                            new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)));
 
             rpc.node.seal(
                     List.of(awaited), List.of(new TransactionResult.Ok(awaited.id(), List.of(new byte[100_000]))));
@@ -148,6 +150,13 @@ class AnonymousCallsTest {
             assertThat(answeredAtOnce).isFalse();
             assertThat(answer.join().orElseThrow().length).isGreaterThan(200_000);
         }
+    }
+
+    private static boolean isTakenWithToken(RpcHarness rpc) {
+        var request = rpc.request("/")
+                .header("Authorization", "Bearer secret")
+                .POST(BodyPublishers.ofString(submit(transaction(rpc, 0), 0)));
+        return RpcHarness.parse(rpc.send(request.build()).body()).has("result");
     }
 
     private static long taken(RpcHarness rpc, int count, IntFunction<String> address) {
@@ -184,14 +193,14 @@ class AnonymousCallsTest {
     }
 
     @Test
-    void aNearlyFullDiskIsKeptForThisMachine() {
+    void aNearlyFullDiskIsKeptForCallersWithAToken() {
         RpcConfig open =
                 RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
         try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
             rpc.node.fillDisk();
 
             assertThat(taken(rpc, 1, i -> "10.0.0.1")).isZero();
-            assertThat(rpc.answer(submit(transaction(rpc, 0), 0)).has("result")).isTrue();
+            assertThat(isTakenWithToken(rpc)).isTrue();
         }
     }
 }

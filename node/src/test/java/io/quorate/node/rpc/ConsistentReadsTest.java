@@ -8,9 +8,12 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.values.KvOperation;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -34,7 +37,7 @@ class ConsistentReadsTest {
     Path directory;
 
     private final FakeNode node = new FakeNode();
-    private final Workers workers = new Workers(1, 16);
+    private final Workers workers = new Workers(1, 16, new LimitTree(Clocks.system()));
     private JsonRpc rpc;
 
     @BeforeEach
@@ -46,11 +49,7 @@ class ConsistentReadsTest {
     private void serve(Duration timeout) {
         RpcConfig config = RpcHarness.defaults().withCalls(new RpcConfig.Calls(100, 1, 16, 2, timeout, 1));
         rpc = new JsonRpc(
-                MethodsFixture.of(node, directory, workers, config),
-                new Permissions(name -> name),
-                100,
-                () -> 0,
-                () -> 1);
+                MethodsFixture.of(node, directory, workers, config), new Permissions(name -> name), 100, () -> 0);
     }
 
     @AfterEach
@@ -62,7 +61,10 @@ class ConsistentReadsTest {
         String body = "{'jsonrpc':'2.0','id':1,'method':'" + method + "','params':" + params + "}";
         return rpc.answer(
                         body.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
-                        Caller.overHttp(Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(1 << 20).share(0)))
+                        Caller.overHttp(
+                                ResourceScope.LOCAL,
+                                Rights.DEVELOPER,
+                                new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)))
                 .thenApply(bytes -> RpcHarness.parse(new String(bytes.orElseThrow(), StandardCharsets.UTF_8)));
     }
 

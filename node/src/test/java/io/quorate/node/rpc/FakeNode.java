@@ -22,11 +22,12 @@ import io.quorate.node.health.RecentViews.Finalized;
 import io.quorate.node.health.RecentViews.LastVote;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
-import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.limits.LimitTree;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
@@ -100,7 +101,7 @@ public final class FakeNode implements NodeService, BlockStore {
 
     public static final ChainId CHAIN = new ChainId(Sha256.hash("fake".getBytes(StandardCharsets.US_ASCII)));
 
-    private final UnverifiedMemory unverified = new UnverifiedMemory(1 << 20);
+    private LimitTree limits = new LimitTree(Clocks.system());
     private final List<Block> chain = new ArrayList<>();
     private final List<List<TransactionResult>> resultsByHeight = new ArrayList<>();
     private final List<List<Event>> events = new ArrayList<>();
@@ -305,8 +306,13 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
-    public UnverifiedMemory unverified() {
-        return unverified;
+    public LimitTree limits() {
+        return limits;
+    }
+
+    /** Lets debts follow other clocks. Call this before a server starts. */
+    void limitBy(Clocks clocks) {
+        limits = new LimitTree(clocks);
     }
 
     @Override

@@ -3,14 +3,17 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.http.SocketPeer;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
 import io.quorate.node.rpc.feed.SubscriptionMethods;
 import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
-import io.quorate.node.transport.WorkBudget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,8 +30,8 @@ class FeedTest {
     private static final int BLOCKS_PER_TURN = 64;
 
     /** A budget whose clock never counts any work. */
-    private static final WorkBudget UNLIMITED =
-            new WorkBudget(new Clocks(InstantSource.system(), System::nanoTime, () -> 0));
+    private static final Rate UNLIMITED =
+            new Rate(Resource.SUBSCRIPTION_TIME.limit(), new Clocks(InstantSource.system(), System::nanoTime, () -> 0));
 
     /** Accepts every notification, but blocks until the test lets the first one through. */
     private static final class Peer implements SocketPeer {
@@ -79,7 +82,7 @@ class FeedTest {
     }
 
     private static void subscribe(JsonRpc rpc, Subscriber subscriber, String topic, long from) {
-        Subscriber.Message message = subscriber.message(new ByteBudget(1 << 20).share(1 << 20));
+        Subscriber.Message message = subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0));
         String call =
                 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"subscribe\",\"params\":[\"" + topic + "\"," + from + "]}";
         byte[] answer = rpc.answer(call.getBytes(StandardCharsets.UTF_8), message)
@@ -97,8 +100,7 @@ class FeedTest {
                             .toList(),
                     new Permissions(name -> name),
                     1,
-                    () -> 0,
-                    () -> 1);
+                    () -> 0);
             Peer lags = new Peer(() -> {});
             AtomicInteger before = new AtomicInteger();
             CountDownLatch notified = new CountDownLatch(1);
@@ -106,8 +108,8 @@ class FeedTest {
                 before.set(lags.accepted.get());
                 notified.countDown();
             });
-            Subscriber behind = feed.connect(lags, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
-            Subscriber live = feed.connect(lives, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
+            Subscriber behind = feed.connect(lags, ResourceScope.LOCAL, Rights.DEVELOPER, 1 << 20);
+            Subscriber live = feed.connect(lives, ResourceScope.LOCAL, Rights.DEVELOPER, 1 << 20);
             lives.unblocked.countDown();
 
             // The feed's thread is blocked in its first turn with one subscription. The others are added meanwhile.
@@ -136,11 +138,10 @@ class FeedTest {
                             .toList(),
                     new Permissions(name -> name),
                     1,
-                    () -> 0,
-                    () -> 1);
+                    () -> 0);
             Peer peer = new Peer(all::countDown);
             peer.unblocked.countDown();
-            Subscriber subscriber = feed.connect(peer, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
+            Subscriber subscriber = feed.connect(peer, ResourceScope.LOCAL, Rights.DEVELOPER, 1 << 20);
 
             for (int i = 0; i < subscriptions; i++) {
                 subscribe(rpc, subscriber, 1);
@@ -155,7 +156,8 @@ class FeedTest {
     void aSubscriberOverItsBudgetGetsOnlyNewBlocks() throws InterruptedException {
         AtomicLong nanos = new AtomicLong();
         AtomicLong cpuNanos = new AtomicLong();
-        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), nanos::get, cpuNanos::get));
+        Rate budget = new Rate(
+                Resource.SUBSCRIPTION_TIME.limit(), new Clocks(InstantSource.system(), nanos::get, cpuNanos::get));
         FakeNode node = node(BLOCKS);
         AtomicInteger reads = new AtomicInteger();
         CountDownLatch aTurn = new CountDownLatch(BLOCKS_PER_TURN);
@@ -172,12 +174,11 @@ class FeedTest {
                             .toList(),
                     new Permissions(name -> name),
                     1,
-                    () -> 0,
-                    () -> 1);
+                    () -> 0);
             CountDownLatch notified = new CountDownLatch(1);
             Peer peer = new Peer(notified::countDown);
             peer.unblocked.countDown();
-            Subscriber subscriber = feed.connect(peer, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
+            Subscriber subscriber = feed.connect(peer, ResourceScope.LOCAL, Rights.DEVELOPER, 1 << 20);
 
             subscribe(rpc, subscriber, "evidence", 1);
             assertThat(aTurn.await(1, TimeUnit.MINUTES)).isTrue();
@@ -193,24 +194,24 @@ class FeedTest {
     @Test
     void aSubscriberDeepInDebtWaitsEvenForTheNewestBlock() throws InterruptedException {
         AtomicLong nanos = new AtomicLong();
-        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), nanos::get, () -> 0));
-        Origin eve = Origin.named("eve");
-        budget.charge(eve, Duration.ofSeconds(10).toNanos());
+        Rate budget =
+                new Rate(Resource.SUBSCRIPTION_TIME.limit(), new Clocks(InstantSource.system(), nanos::get, () -> 0));
+        ResourceScope eve = ResourceScope.publicHost(Origin.named("eve"));
+        budget.charge(eve, Duration.ofSeconds(2).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(
                     RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
                             .toList(),
                     new Permissions(name -> name),
                     1,
-                    () -> 0,
-                    () -> 1);
+                    () -> 0);
             Peer indebted = new Peer(() -> {});
             indebted.unblocked.countDown();
             subscribe(rpc, feed.connect(indebted, eve, Rights.DEVELOPER, 1 << 20), 1);
             for (int turn = 0; turn < 3; turn++) {
                 Peer other = new Peer(() -> {});
                 other.unblocked.countDown();
-                subscribe(rpc, feed.connect(other, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20), 1);
+                subscribe(rpc, feed.connect(other, ResourceScope.LOCAL, Rights.DEVELOPER, 1 << 20), 1);
                 assertThat(other.started.await(1, TimeUnit.MINUTES)).isTrue();
             }
             assertThat(indebted.accepted).hasValue(0);

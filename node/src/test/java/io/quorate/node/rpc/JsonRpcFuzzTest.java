@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.http.HttpLimits;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.port.Application.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -94,9 +97,9 @@ class JsonRpcFuzzTest {
     @Test
     void everyMutatedBodyGetsAJsonRpcResponse() {
         FakeNode node = new FakeNode();
-        Workers workers = new Workers(1, 1);
-        JsonRpc rpc = new JsonRpc(
-                MethodsFixture.of(node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
+        Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()));
+        JsonRpc rpc =
+                new JsonRpc(MethodsFixture.of(node, directory, workers), new Permissions(name -> name), 100, () -> 0);
         node.behave(transaction -> new FakeNode.Fate.Refused(new Refusal("MEMPOOL_FULL", "no room")));
         try (LogCapture log = new LogCapture("io.quorate.node")) {
             for (long seed = 0; seed < 20_000; seed++) {
@@ -105,7 +108,9 @@ class JsonRpcFuzzTest {
                 Optional<byte[]> answer = rpc.answer(
                                 body,
                                 Caller.overHttp(
-                                        Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0)))
+                                        ResourceScope.LOCAL,
+                                        Rights.DEVELOPER,
+                                        new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)))
                         .join();
                 if (answer.isPresent()) {
                     JsonNode json = RpcHarness.parse(new String(answer.get(), StandardCharsets.UTF_8));

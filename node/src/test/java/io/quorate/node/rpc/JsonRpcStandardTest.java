@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.JsonSchema;
 import io.quorate.api.json.Parameter;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.transport.Origin;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /** The examples of the JSON-RPC 2.0 specification, section 7, and further requirements of its text. */
 class JsonRpcStandardTest {
     private final List<String> called = new ArrayList<>();
-    private int shedding = 1;
+
     private final JsonRpc rpc = new JsonRpc(
             List.of(
                     method(
@@ -65,8 +67,7 @@ class JsonRpcStandardTest {
                     })),
             new Permissions(name -> name),
             100,
-            () -> called.size() * JsonRpc.REMOTE_BATCH_CPU_NANOS / 10,
-            () -> shedding);
+            () -> called.size() * JsonRpc.REMOTE_BATCH_CPU_NANOS / 10);
 
     private static RpcMethod method(String name, List<Parameter> parameters, Function<JsonNode, JsonNode> result) {
         return new RpcMethod(
@@ -101,7 +102,10 @@ class JsonRpcStandardTest {
     private Optional<JsonNode> answer(String body) {
         return rpc.answer(
                         body.getBytes(StandardCharsets.UTF_8),
-                        Caller.overHttp(Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0)))
+                        Caller.overHttp(
+                                ResourceScope.LOCAL,
+                                Rights.DEVELOPER,
+                                new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)))
                 .join()
                 .map(bytes -> RpcHarness.parse(new String(bytes, StandardCharsets.UTF_8)));
     }
@@ -250,7 +254,9 @@ class JsonRpcStandardTest {
                     rpc.answer(
                                     body.getBytes(StandardCharsets.UTF_8),
                                     Caller.overHttp(
-                                            Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0)))
+                                            ResourceScope.LOCAL,
+                                            Rights.DEVELOPER,
+                                            new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)))
                             .join()
                             .orElseThrow(),
                     StandardCharsets.UTF_8);
@@ -377,7 +383,9 @@ class JsonRpcStandardTest {
                 rpc.answer(
                                 body,
                                 Caller.overHttp(
-                                        Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0)))
+                                        ResourceScope.LOCAL,
+                                        Rights.DEVELOPER,
+                                        new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)))
                         .join()
                         .orElseThrow(),
                 StandardCharsets.UTF_8));
@@ -402,7 +410,10 @@ class JsonRpcStandardTest {
     void aBatchOfAnotherMachineEndsWhenItsTimeIsUp() {
         String batch = Collections.nCopies(100, "{\"jsonrpc\": \"2.0\", \"method\": \"update\", \"id\": 1}")
                 .toString();
-        Caller remote = Caller.overHttp(Origin.named("far"), Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0));
+        Caller remote = Caller.overHttp(
+                ResourceScope.publicHost(Origin.named("far")),
+                Rights.DEVELOPER,
+                new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0));
 
         byte[] answers = rpc.answer(batch.getBytes(StandardCharsets.UTF_8), remote)
                 .join()
@@ -413,9 +424,5 @@ class JsonRpcStandardTest {
                 .isEqualTo(BooleanNode.FALSE);
         answer(batch);
         assertThat(called).hasSize(11 + 100);
-
-        shedding = 32;
-        var unused = rpc.answer(batch.getBytes(StandardCharsets.UTF_8), remote).join();
-        assertThat(called).as("only the first call, while the node sheds load").hasSize(11 + 100 + 1);
     }
 }

@@ -8,6 +8,8 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Resource;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.builtin.BuiltInRpc;
 import io.quorate.node.rpc.builtin.InstanceKeys;
@@ -17,7 +19,6 @@ import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.rpc.server.TokenMethods;
 import io.quorate.node.transport.Clocks;
-import io.quorate.node.transport.WorkBudget;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -66,6 +67,7 @@ public final class RpcHarness implements AutoCloseable {
 
     public RpcHarness(Path directory, RpcConfig config, FakeNode node) {
         this.node = node;
+        node.limitBy(clocks());
         InstanceKeys keys = new InstanceKeys(
                 Keystore.open(directory.resolve("instances")),
                 Optional.empty(),
@@ -87,9 +89,18 @@ public final class RpcHarness implements AutoCloseable {
     /** A second instance of the server's methods, to look up the errors they declare. */
     private Map<String, RpcMethod> described(RpcConfig config, InstanceKeys keys) {
         List<RpcMethod> all = new ArrayList<>(Methods.of(
-                node, keys.account(), new BuiltInRpc(node, keys), new Workers(1, 1), config, Clocks.system()));
+                node,
+                keys.account(),
+                new BuiltInRpc(node, keys),
+                new Workers(1, 1, new LimitTree(Clocks.system())),
+                config,
+                Clocks.system()));
         all.addAll(RpcFunctions.of(new SubscriptionMethods(
-                        new Feed(node, config.subscriptions(), nanos::get, new WorkBudget(clocks())),
+                        new Feed(
+                                node,
+                                config.subscriptions(),
+                                nanos::get,
+                                node.limits().rate(Resource.SUBSCRIPTION_TIME)),
                         UnaryOperator.identity()))
                 .toList());
         all.addAll(RpcFunctions.of(new TokenMethods(config.access().tokens(), name -> name, node.clock()))

@@ -395,7 +395,7 @@ class RpcHttpTest {
         RpcConfig.Calls oneAtATime = new RpcConfig.Calls(100, 1, 1_024, 4_096, Duration.ofSeconds(5), 100);
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withCalls(oneAtATime))) {
             rpc.node.onRead(
-                    () -> rpc.cpuNanos.addAndGet(Duration.ofMillis(1_050).toNanos()));
+                    () -> rpc.cpuNanos.addAndGet(Duration.ofMillis(4_050).toNanos()));
             assertThat(rpc.result("chain.block", "[0]").has("id")).isTrue();
             rpc.node.onRead(() -> {});
             CompletableFuture<JsonNode> next = CompletableFuture.supplyAsync(() -> rpc.result("chain.head", "[]"));

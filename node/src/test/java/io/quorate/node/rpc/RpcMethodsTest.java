@@ -10,9 +10,12 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -300,9 +303,9 @@ class RpcMethodsTest {
     /** rpc-access.md, Scopes. */
     @Test
     void thePublicMayNeitherUseTheNodesKeysNorChangeIt() {
-        Workers workers = new Workers(1, 1);
+        Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()));
         JsonRpc calls = new JsonRpc(
-                MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
+                MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0);
         for (String method : List.of(
                 "system.register",
                 "system.quorum.vote",
@@ -329,9 +332,9 @@ class RpcMethodsTest {
         byte[] answer = calls.answer(
                         body.getBytes(StandardCharsets.UTF_8),
                         Caller.overHttp(
-                                Origin.LOOPBACK,
+                                ResourceScope.LOCAL,
                                 trusted ? Rights.DEVELOPER : Rights.PUBLIC,
-                                new ByteBudget(Long.MAX_VALUE).share(0)))
+                                new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)))
                 .join()
                 .orElseThrow();
         return RpcHarness.parse(new String(answer, StandardCharsets.UTF_8))

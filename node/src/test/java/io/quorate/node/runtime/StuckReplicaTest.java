@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
@@ -48,10 +49,15 @@ class StuckReplicaTest {
         RpcConfig config = RpcConfig.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         try (Node node = LocalNodes.start(new LocalNodes(directory).config(ALICE, Map.of("chain", "dev")));
                 RpcServer server = RpcServer.start(config, node, keys, Clocks.system())) {
-            node.parts.inbox.offer(NOBODY, Inbox.Lane.CONSENSUS, new Input.Disconnected(NOBODY), true, () -> {
-                stuck.countDown();
-                awaitQuietly(release);
-            });
+            node.parts.inbox.offer(
+                    ResourceScope.validatorOf("nobody").connection(""),
+                    Inbox.Lane.CONSENSUS,
+                    new Input.Disconnected(NOBODY),
+                    true,
+                    () -> {
+                        stuck.countDown();
+                        awaitQuietly(release);
+                    });
             assertThat(stuck.await(1, TimeUnit.MINUTES)).isTrue();
             assertAnswered(server);
             assertThat(release.getCount()).as("the thread is still stuck").isEqualTo(1);

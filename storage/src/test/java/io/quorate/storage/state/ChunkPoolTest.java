@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ChunkPoolTest {
-    /** threat-model.md, A peer: untrusted peers must not stop a node by using up the memory outside the heap. */
+    /** threat-model.md, An outsider: untrusted peers must not stop a node by using up the memory outside the heap. */
     @Test
     void withoutMemoryOutsideTheHeapChunksAreOnTheHeap() {
         AtomicInteger tries = new AtomicInteger();

@@ -1,13 +1,14 @@
 package io.quorate.node.p2p.connection;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.types.Message;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Reads the messages of one peer from its frames: short ones whole, long ones in chunks. Event loop only. */
 public final class MessageReader {
@@ -18,17 +19,17 @@ public final class MessageReader {
     /** A message, and the length of its encoding. */
     public record Received(Message message, int bytes) {}
 
-    /** @param untrusted whether the peer is currently neither a validator nor reserved */
+    /** @param scope the peer's current scope */
     public MessageReader(
             MessageCodec codec,
             Traffic traffic,
             PartialMessages partial,
-            BooleanSupplier untrusted,
+            Supplier<ResourceScope> scope,
             Executor eventLoop) {
         this.codec = codec;
         this.traffic = traffic;
         for (Priority priority : Priority.values()) {
-            lanes.put(priority.code(), new Reassembly(codec, priority, partial, untrusted, eventLoop));
+            lanes.put(priority.code(), new Reassembly(codec, priority, partial, scope, eventLoop));
         }
     }
 

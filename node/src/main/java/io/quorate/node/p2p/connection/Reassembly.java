@@ -1,11 +1,12 @@
 package io.quorate.node.p2p.connection;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.protocol.codec.MessageKind;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ public final class Reassembly {
     private final MessageCodec codec;
     private final Priority priority;
     private final PartialMessages partial;
-    private final BooleanSupplier untrusted;
+    private final Supplier<ResourceScope> scope;
     private final Executor eventLoop;
     private byte[] bytes = NONE;
     private int total;
@@ -27,17 +28,17 @@ public final class Reassembly {
     /** The partial message; null if there is none or it was dropped. */
     private PartialMessages.@Nullable Part part;
 
-    /** @param untrusted whether the peer is currently neither a validator nor reserved */
+    /** @param scope the peer's current scope */
     public Reassembly(
             MessageCodec codec,
             Priority priority,
             PartialMessages partial,
-            BooleanSupplier untrusted,
+            Supplier<ResourceScope> scope,
             Executor eventLoop) {
         this.codec = codec;
         this.priority = priority;
         this.partial = partial;
-        this.untrusted = untrusted;
+        this.scope = scope;
         this.eventLoop = eventLoop;
     }
 
@@ -66,7 +67,7 @@ public final class Reassembly {
         requireFull(chunk, announced);
         total = Math.toIntExact(announced);
         if (total > chunk.readableBytes()) {
-            part = partial.begin(untrusted.getAsBoolean(), which -> eventLoop.execute(() -> drop(which)));
+            part = partial.begin(scope.get(), which -> eventLoop.execute(() -> drop(which)));
         }
         resize(Math.min(total, 2 * Frame.CHUNK_BYTES));
         return add(chunk);

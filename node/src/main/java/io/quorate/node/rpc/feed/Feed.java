@@ -1,13 +1,16 @@
 package io.quorate.node.rpc.feed;
 
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.node.http.SlotPool;
 import io.quorate.node.http.SocketPeer;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.node.transport.Origin;
-import io.quorate.node.transport.WorkBudget;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
 import java.util.List;
@@ -25,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends notifications of final blocks to subscribers. One thread serves all connections in turn, with at most {@link
  * #BLOCKS_PER_TURN} blocks per connection and turn, so that a subscriber that catches up does not delay the others. A client that
- * has exceeded its {@link WorkBudget} gets only the newest blocks until its debt is paid off. Thread-safe.
+ * has exceeded its {@link Rate} gets only the newest blocks until its debt is paid off. Thread-safe.
  */
 public final class Feed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
@@ -40,20 +43,17 @@ public final class Feed implements AutoCloseable {
     private static final int TRY_AGAIN_LATER = 1013;
     private static final long CHECK_MILLIS = 500;
 
-    /** Factor by which work for subscribers is charged: catching up is less urgent than calls. */
-    private static final int CHARGE_FACTOR = 4;
-
     /** Even the newest blocks cost time for each subscription. A client that has to wait this long gets none. */
     private static final long SUSPEND_THRESHOLD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final NodeService node;
     private final RpcConfig.Subscriptions limits;
     private final LongSupplier nanos;
-    private final WorkBudget budget;
+    private final Rate budget;
     private final ScheduledThreadPoolExecutor thread;
     private final AtomicBoolean turnPending = new AtomicBoolean();
     private final AtomicBoolean checkPending = new AtomicBoolean();
-    private final SlotPool slots;
+    private final Capacity slots;
     private final Set<Subscriber> subscribers = ConcurrentHashMap.newKeySet();
     /** Cache of the newest blocks, which most subscribers need at the same time. Used by the feed's thread only. */
     private final BlockCache recent = new BlockCache();
@@ -64,12 +64,12 @@ public final class Feed implements AutoCloseable {
      * @param nanos monotonic clock for the timeout of slow subscribers
      * @param budget budget for notifications only, so that they do not delay the subscribers' calls
      */
-    public Feed(NodeService node, RpcConfig.Subscriptions limits, LongSupplier nanos, WorkBudget budget) {
+    public Feed(NodeService node, RpcConfig.Subscriptions limits, LongSupplier nanos, Rate budget) {
         this.node = node;
         this.limits = limits;
         this.nanos = nanos;
         this.budget = budget;
-        this.slots = new SlotPool(limits.total(), nanos);
+        this.slots = node.limits().capacity(Resource.SUBSCRIPTIONS, Limit.ofCallers(limits.total()));
         this.thread = new ScheduledThreadPoolExecutor(1, task -> {
             Thread worker = new Thread(task, "rpc-feed");
             worker.setDaemon(true);
@@ -113,11 +113,11 @@ public final class Feed implements AutoCloseable {
     /**
      * Adds a connection that may subscribe.
      *
-     * @param from address range of the client, which is charged for the work
+     * @param from the scope that is charged for the work
      * @param rights why the client may not run unsafe methods; empty if it may
      * @param maxResponseBytes maximum length of a response
      */
-    public Subscriber connect(SocketPeer peer, Origin from, Rights rights, int maxResponseBytes) {
+    public Subscriber connect(SocketPeer peer, ResourceScope from, Rights rights, int maxResponseBytes) {
         return new Subscriber(peer, from, rights, maxResponseBytes, this);
     }
 
@@ -139,16 +139,16 @@ public final class Feed implements AutoCloseable {
     }
 
     /** Reserves a slot for one more subscription; empty if there is none for this client. */
-    Optional<SlotPool.Slot> reserve(Subscriber subscriber) {
-        Optional<SlotPool.Slot> slot = slots.tryAcquire(
+    Optional<Lease> reserve(Subscriber subscriber) {
+        Optional<Lease> slot = slots.reserve(
                 subscriber.from(),
+                1,
                 () -> subscriber
                         .peer()
                         .close(
                                 TRY_AGAIN_LATER,
                                 "subscription limit reached: evicted as the client with the most subscriptions"));
         slot.ifPresent(reserved -> {
-            reserved.setInUse(true);
             subscribers.add(subscriber);
             scheduleCheck();
         });
@@ -156,8 +156,8 @@ public final class Feed implements AutoCloseable {
     }
 
     /** Releases a slot. */
-    void release(Subscriber subscriber, SlotPool.Slot slot) {
-        slot.release();
+    void release(Subscriber subscriber, Lease slot) {
+        slot.close();
         if (subscriber.isClosed()) {
             subscribers.remove(subscriber); // a late reserve() has added it again
         }
@@ -172,7 +172,7 @@ public final class Feed implements AutoCloseable {
         AtomicBoolean more = new AtomicBoolean();
         for (Subscriber subscriber : subscribers) {
             try {
-                budget.run(subscriber.from(), CHARGE_FACTOR, () -> {
+                budget.run(subscriber.from(), () -> {
                     if (serve(subscriber)) {
                         more.set(true);
                     }

@@ -1,11 +1,10 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.node.http.SlotPool;
 import io.quorate.node.http.SocketPeer;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.transport.Origin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
 /** A WebSocket connection and its subscriptions. Thread-safe. */
 public final class Subscriber {
     private final SocketPeer peer;
-    private final Origin from;
+    private final ResourceScope from;
     private final Rights rights;
     private final int maxResponseBytes;
     private final Feed feed;
@@ -30,7 +29,7 @@ public final class Subscriber {
     /** When the queue became full, by the feed's clock. Used by the feed's thread only. */
     private Optional<Long> fullSinceNanos = Optional.empty();
 
-    Subscriber(SocketPeer peer, Origin from, Rights rights, int maxResponseBytes, Feed feed) {
+    Subscriber(SocketPeer peer, ResourceScope from, Rights rights, int maxResponseBytes, Feed feed) {
         this.peer = peer;
         this.from = from;
         this.rights = rights;
@@ -43,20 +42,20 @@ public final class Subscriber {
      *
      * @param share memory budget of the response
      */
-    public Message message(ByteBudget.Share share) {
+    public Message message(Lease share) {
         return new Message(share);
     }
 
     /** The caller of one message's calls. It may wait for a minute, so it keeps no subscription that has ended. Thread-safe. */
     public final class Message implements Caller {
-        private final ByteBudget.Share share;
+        private final Lease share;
 
-        private Message(ByteBudget.Share share) {
+        private Message(Lease share) {
             this.share = share;
         }
 
         @Override
-        public Origin from() {
+        public ResourceScope from() {
             return from;
         }
 
@@ -80,7 +79,7 @@ public final class Subscriber {
         }
 
         /** Adds a subscription; empty if the connection has too many or is closed. */
-        Optional<Subscription> add(Topic topic, long from, SlotPool.Slot slot) {
+        Optional<Subscription> add(Topic topic, long from, Lease slot) {
             return Subscriber.this.add(this, topic, from, slot);
         }
 
@@ -107,14 +106,14 @@ public final class Subscriber {
         synchronized (this) {
             closed = true;
             Stream.concat(waiting.keySet().stream(), active.stream())
-                    .forEach(each -> each.slot().release());
+                    .forEach(each -> each.slot().close());
             waiting.clear();
             active.clear();
         }
         feed.remove(this);
     }
 
-    Origin from() {
+    ResourceScope from() {
         return from;
     }
 
@@ -122,7 +121,7 @@ public final class Subscriber {
         return peer;
     }
 
-    private synchronized Optional<Subscription> add(Message by, Topic topic, long from, SlotPool.Slot slot) {
+    private synchronized Optional<Subscription> add(Message by, Topic topic, long from, Lease slot) {
         if (closed || waiting.size() + active.size() >= feed.limits().perConnection()) {
             return Optional.empty();
         }

@@ -2,7 +2,7 @@ package io.quorate.node.rpc.feed;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.node.http.SlotPool;
+import io.quorate.node.limits.Lease;
 import io.quorate.node.rpc.RpcJson;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -14,11 +14,11 @@ final class Subscription {
 
     private final String id;
     private final Topic topic;
-    private final SlotPool.Slot slot;
+    private final Lease slot;
     private long next;
     private int sent;
 
-    Subscription(String id, Topic topic, long from, SlotPool.Slot slot) {
+    Subscription(String id, Topic topic, long from, Lease slot) {
         this.id = id;
         this.topic = topic;
         this.next = from;
@@ -30,7 +30,7 @@ final class Subscription {
     }
 
     /** Its slot in the pool of all subscriptions. */
-    SlotPool.Slot slot() {
+    Lease slot() {
         return slot;
     }
 

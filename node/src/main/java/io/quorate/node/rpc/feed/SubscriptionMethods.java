@@ -7,7 +7,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.http.SlotPool;
+import io.quorate.node.limits.Lease;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -71,7 +71,7 @@ public final class SubscriptionMethods {
             throw Arguments.invalid(
                     "fromHeight", "must be at least " + feed.oldest() + ": older blocks were pruned on this node");
         }
-        SlotPool.Slot slot = feed.reserve(subscriber)
+        Lease slot = feed.reserve(subscriber)
                 .orElseThrow(() -> tooMany(
                         "the node's subscription limit of " + feed.limits().total() + " is reached"));
         Optional<Subscription> added = message.add(selected, from, slot);

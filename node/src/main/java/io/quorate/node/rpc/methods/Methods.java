@@ -1,18 +1,16 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.http.SlotPool;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.Resource;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
-import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Clocks;
-import io.quorate.node.transport.WorkBudget;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
@@ -29,13 +27,16 @@ public final class Methods {
     public static List<RpcMethod> of(
             NodeService node, Signer account, ModuleRpc builtIn, Workers workers, RpcConfig config, Clocks clocks) {
         Duration timeout = config.calls().finality();
-        Optional<SubmissionPace> pace =
-                config.access().trustsLocal() ? Optional.empty() : Optional.of(new SubmissionPace(clocks.nanos()));
+
         int waiting = config.calls().waiting();
-        ThrottledCalls resumed = new ThrottledCalls(workers, new WorkBudget(clocks, node::shedding));
-        TransactionSubmitter submitter = new TransactionSubmitter(node, workers, clocks, waiting, resumed, pace);
-        StateReads reads =
-                new StateReads(node, submitter, workers, resumed, new SlotPool(waiting, clocks.nanos()), timeout);
+
+        TransactionSubmitter submitter = new TransactionSubmitter(node, workers, clocks, waiting);
+        StateReads reads = new StateReads(
+                node,
+                submitter,
+                workers,
+                node.limits().capacity(Resource.WAITING_READS, Limit.ofCallers(waiting)),
+                timeout);
         Semaphore scanPermit = new Semaphore(1);
         TransactionLookup lookup = new TransactionLookup(node, scanPermit);
         VoteRates rates = new VoteRates(config.votesPerMinute(), clocks.nanos());

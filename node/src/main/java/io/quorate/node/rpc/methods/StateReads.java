@@ -5,12 +5,12 @@ import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.ChainFailures;
 import io.quorate.node.health.Progress;
-import io.quorate.node.http.SlotPool;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Lease;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
-import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
@@ -42,23 +42,18 @@ public final class StateReads {
     private final NodeService node;
     private final TransactionSubmitter submitter;
     private final Workers workers;
-    private final ThrottledCalls throttled;
-    private final SlotPool slots;
+
+    private final Capacity slots;
     private final Duration timeout;
     private final HeightWaiters heights;
 
     /** @param timeout maximum time for all waits of one read */
-    StateReads(
-            NodeService node,
-            TransactionSubmitter submitter,
-            Workers workers,
-            ThrottledCalls throttled,
-            SlotPool slots,
-            Duration timeout) {
+    StateReads(NodeService node, TransactionSubmitter submitter, Workers workers, Capacity slots, Duration timeout) {
+
         this.node = node;
         this.submitter = submitter;
         this.workers = workers;
-        this.throttled = throttled;
+
         this.slots = slots;
         this.timeout = timeout;
         this.heights = new HeightWaiters(node);
@@ -192,13 +187,13 @@ public final class StateReads {
             awaited = event;
             onTimeout = timedOut;
             if (timer.isEmpty()) {
-                SlotPool.Slot slot = slots.tryAcquire(caller.from(), () -> fail(overloaded()))
+                Lease slot = slots.reserve(caller.from(), 1, () -> fail(overloaded()))
                         .orElseThrow(() -> overloaded().asException());
-                slot.setInUse(true);
+
                 Future<?> running = workers.after(timeout, () -> fail(onTimeout));
                 timer = Optional.of(running);
                 var unused = answer.whenComplete((done, failure) -> {
-                    slot.release();
+                    slot.close();
                     running.cancel(false);
                 });
             }
@@ -208,7 +203,7 @@ public final class StateReads {
         void resume(Step next) {
             if (!answer.isDone()) {
                 onTimeout = overloaded();
-                throttled.run(caller.from(), () -> run(next), () -> fail(overloaded()));
+                workers.run(caller.from(), () -> run(next), () -> fail(overloaded()));
             }
         }
 

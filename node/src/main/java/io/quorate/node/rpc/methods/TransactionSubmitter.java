@@ -2,20 +2,23 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.http.SlotPool;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
-import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
-import io.quorate.node.runtime.core.StrangerPace;
+import io.quorate.node.runtime.core.TransactionPrice;
 import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.Application.Refusal;
-import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -41,14 +44,14 @@ final class TransactionSubmitter {
 
     private final NodeService node;
     private final Workers workers;
-    private final ThrottledCalls largeResponses;
+
     private final InstantSource clock;
     /** Limits the calls that wait for transactions signed by the node. */
     private final Semaphore ownPermits;
     /** Limits the calls that wait for other transactions. Separate, so that they cannot block the node's own. */
-    private final SlotPool clientSlots;
+    private final Capacity clientSlots;
 
-    private final Optional<SubmissionPace> pace;
+    private final Rate transactionBytes;
     private final SecureRandom random = new SecureRandom();
 
     /**
@@ -56,20 +59,14 @@ final class TransactionSubmitter {
      *
      * @param waiting maximum number of calls waiting for the node's own transactions, and the same number for clients'
      */
-    TransactionSubmitter(
-            NodeService node,
-            Workers workers,
-            Clocks clocks,
-            int waiting,
-            ThrottledCalls largeResponses,
-            Optional<SubmissionPace> pace) {
+    TransactionSubmitter(NodeService node, Workers workers, Clocks clocks, int waiting) {
         this.node = node;
         this.workers = workers;
-        this.largeResponses = largeResponses;
+
         this.clock = clocks.wall();
         this.ownPermits = new Semaphore(waiting);
-        this.clientSlots = new SlotPool(waiting, clocks.nanos());
-        this.pace = pace;
+        this.clientSlots = node.limits().capacity(Resource.WAITING_CALLS, Limit.ofCallers(waiting));
+        this.transactionBytes = node.limits().rate(Resource.TRANSACTION_BYTES);
     }
 
     /** The outcome of a wait. */
@@ -131,29 +128,21 @@ final class TransactionSubmitter {
 
     /** @throws RpcException if the caller may not add this transaction to the chain now */
     void admit(Caller caller, Transaction transaction) throws RpcException {
-        if (pace.isPresent()
-                && (caller.rights().token().isEmpty() || !caller.rights().has(Scope.SUBMIT))) {
-            admitUntrusted(pace.get(), caller.from(), transaction);
-        }
-    }
-
-    private void admitUntrusted(SubmissionPace limiter, Origin from, Transaction transaction) throws RpcException {
-        if (node.isDiskLow() && !from.equals(Origin.LOOPBACK)) {
+        // A linearizable read writes too. With a token that may only read, it has no more than the public.
+        ResourceScope payer = caller.rights().has(Scope.SUBMIT)
+                ? caller.from()
+                : ResourceScope.publicHost(Origin.named(caller.from().toString()));
+        if (node.isDiskLow() && !payer.isReserved()) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
-                            "this node's disk is nearly full, so it rejects transactions from remote"
-                                    + " clients: use another node, and notify the operator")
+                            "this node's disk is nearly full, so it rejects transactions without a token"
+                                    + " that may submit: use another node, and notify the operator")
                     .asException();
         }
-        ReplicaSnapshot now = node.consensus();
-        if (!limiter.admit(
-                from,
-                StrangerPace.price(transaction),
-                now.head().height(),
-                now.epoch().set())) {
+        if (!transactionBytes.tryCharge(payer, TransactionPrice.of(transaction))) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
-                            "rate limit exceeded for remote transactions without a token that may submit: retry in a few seconds")
+                            "rate limit exceeded for transactions without a token that may submit: retry in a few seconds")
                     .asException();
         }
     }
@@ -164,7 +153,7 @@ final class TransactionSubmitter {
     }
 
     /** Waits for any transaction on behalf of a client. No further thread is woken for a short answer. */
-    CompletableFuture<Completion> await(Origin from, TransactionId id, Duration timeout) {
+    CompletableFuture<Completion> await(ResourceScope from, TransactionId id, Duration timeout) {
         return await(from, id, timeout, new CompletableFuture<>());
     }
 
@@ -174,7 +163,7 @@ final class TransactionSubmitter {
      * reads.
      */
     CompletableFuture<Completion> relay(
-            Origin from, Transaction transaction, TransactionBatch batch, Duration timeout) {
+            ResourceScope from, Transaction transaction, TransactionBatch batch, Duration timeout) {
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         CompletableFuture<Completion> waited = timeout.isZero()
                 ? CompletableFuture.completedFuture(new Completion.TimedOut())
@@ -187,15 +176,14 @@ final class TransactionSubmitter {
     }
 
     private CompletableFuture<Completion> await(
-            Origin from, TransactionId id, Duration timeout, CompletableFuture<Completion> completion) {
-        Optional<SlotPool.Slot> slot =
-                clientSlots.tryAcquire(from, () -> completion.complete(new Completion.Overloaded()));
+            ResourceScope from, TransactionId id, Duration timeout, CompletableFuture<Completion> completion) {
+        Optional<Lease> slot = clientSlots.reserve(from, 1, () -> completion.complete(new Completion.Overloaded()));
         if (slot.isEmpty()) {
             return CompletableFuture.completedFuture(new Completion.Overloaded());
         }
-        slot.get().setInUse(true);
-        CompletableFuture<Completion> answer = await(completion, id, timeout, slot.get()::release);
-        if (answer.isDone() || from.equals(Origin.LOOPBACK)) {
+
+        CompletableFuture<Completion> answer = await(completion, id, timeout, slot.get()::close);
+        if (answer.isDone() || from.isReserved()) {
             return answer;
         }
         return answer.thenCompose(outcome -> outcome instanceof Completion.Final done
@@ -208,12 +196,12 @@ final class TransactionSubmitter {
      * Ends a wait on a worker, at the client's cost. The transaction is read again there, so that a delayed call holds no
      * result.
      */
-    private CompletableFuture<Completion> findThrottled(Origin from, TransactionId id) {
+    private CompletableFuture<Completion> findThrottled(ResourceScope from, TransactionId id) {
         CompletableFuture<Boolean> turn = new CompletableFuture<>();
         CompletableFuture<Completion> completion = turn.thenApply(granted -> granted
                 ? node.find(id).<Completion>map(Completion.Final::new).orElseGet(Completion.TimedOut::new)
                 : new Completion.Overloaded());
-        largeResponses.run(from, () -> turn.complete(true), () -> turn.complete(false));
+        workers.run(from, () -> turn.complete(true), () -> turn.complete(false));
         return completion;
     }
 

@@ -8,8 +8,10 @@ import io.netty.util.NetUtil;
 import io.quorate.node.http.HostNames;
 import io.quorate.node.http.HttpAnswer;
 import io.quorate.node.http.HttpHead;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.transport.Origin;
 import java.nio.charset.StandardCharsets;
@@ -96,6 +98,20 @@ final class AccessPolicy {
                 && !isForwarded(head.headers())
                 && !isCrossOrigin(head.headers())
                 && HostNames.isOwn(head);
+    }
+
+    /** The scope that pays for a request. A token has its own; without one, only a developer is not the public. */
+    ResourceScope scope(HttpHead head) {
+        return identify(head)
+                .map(caller -> scope(head, caller.rights()))
+                .orElseGet(() -> ResourceScope.publicHost(client(head)));
+    }
+
+    static ResourceScope scope(HttpHead head, Rights rights) {
+        return rights.token()
+                .map(ResourceScope::client)
+                .orElseGet(
+                        () -> rights.has(Scope.ADMIN) ? ResourceScope.LOCAL : ResourceScope.publicHost(client(head)));
     }
 
     /** The address range of the client. For requests by a proxy on this machine, it is the one that the proxy reports. */

@@ -3,25 +3,25 @@ package io.quorate.node.rpc.server;
 import io.quorate.node.http.SocketLimits;
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.http.SocketService;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.JsonRpc;
-import io.quorate.node.rpc.ThrottledCalls;
+import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
-import io.quorate.node.transport.Origin;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Serves JSON-RPC over one WebSocket. Each message is a request body, as over HTTP; responses are sent as they are ready. */
 record CallSocket(
         JsonRpc rpc,
-        ThrottledCalls calls,
+        Workers calls,
         Feed feed,
-        Supplier<ByteBudget.Share> shares,
-        Origin from,
+        Function<ResourceScope, Lease> shares,
+        ResourceScope from,
         Rights rights,
         Optional<Tokens.Entry> token,
         SocketLimits limits,
@@ -45,7 +45,7 @@ record CallSocket(
         return new Listener() {
             @Override
             public void received(byte[] message) {
-                Subscriber.Message caller = subscriber.message(shares.get());
+                Subscriber.Message caller = subscriber.message(shares.apply(from));
                 int length = message.length;
                 drain.callBegan();
                 calls.run(

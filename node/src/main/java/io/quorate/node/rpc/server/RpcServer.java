@@ -13,8 +13,10 @@ import io.quorate.node.http.HttpHead;
 import io.quorate.node.http.HttpServer;
 import io.quorate.node.http.HttpService;
 import io.quorate.node.http.SocketService;
-import io.quorate.node.memory.ByteBudget;
-import io.quorate.node.memory.UnverifiedMemory.Holder;
+import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Discovery;
 import io.quorate.node.rpc.JsonRpc;
@@ -23,7 +25,6 @@ import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
-import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.builtin.BuiltInRpc;
@@ -34,8 +35,6 @@ import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Clocks;
-import io.quorate.node.transport.Origin;
-import io.quorate.node.transport.WorkBudget;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -43,7 +42,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -80,9 +78,10 @@ public final class RpcServer implements AutoCloseable {
      */
     public static RpcServer start(RpcConfig config, NodeService node, InstanceKeys keys, Clocks clocks)
             throws IOException {
-        Workers workers = new Workers(config.calls().workers(), config.calls().queued());
+        Workers workers = new Workers(config.calls().workers(), config.calls().queued(), node.limits());
         List<RpcMethod> methods = Methods.of(node, keys.account(), new BuiltInRpc(node, keys), workers, config, clocks);
-        Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::shedding));
+        Feed feed = new Feed(
+                node, config.subscriptions(), clocks.nanos(), node.limits().rate(Resource.SUBSCRIPTION_TIME));
         UnaryOperator<String> fullName = new CallerNames(node, keys.account().publicKey())::complete;
         List<RpcMethod> all = Stream.concat(
                         methods.stream(),
@@ -95,9 +94,8 @@ public final class RpcServer implements AutoCloseable {
                 Discovery.withDiscovery(all, version()),
                 new Permissions(fullName),
                 config.calls().batch(),
-                clocks.cpuNanos(),
-                node::shedding);
-        ByteBudget held = node.unverified().of(Holder.RPC).part(0, config.http().totalBufferedBytes());
+                clocks.cpuNanos());
+        config.http().sockets().applyTo(node.limits());
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,
@@ -106,16 +104,15 @@ public final class RpcServer implements AutoCloseable {
                         node,
                         workers,
                         health -> drain.probe() ? Optional.of("the node is stopping") : health.notReady()),
-                new ThrottledCalls(workers, new WorkBudget(clocks, node::shedding)),
+                workers,
                 rpc,
                 feed,
-                held,
+                node.limits(),
                 drain,
-                Dashboard.load(),
-                node::shedding);
+                Dashboard.load());
         try {
-            HttpServer.Listening http =
-                    HttpServer.start("rpc-io", IO_THREADS, config.bind(), config.http(), held, service);
+            HttpServer.Listening http = HttpServer.start(
+                    "rpc-io", IO_THREADS, config.bind(), config.http(), HttpServer.Port.RPC, node.limits(), service);
             feed.start();
             return new RpcServer(drain, http, workers, feed);
         } catch (IOException e) {
@@ -165,7 +162,7 @@ public final class RpcServer implements AutoCloseable {
     /** The response to a body that was not run because the workers' queue is full. */
     static CompletableFuture<Optional<byte[]>> busy(JsonRpc rpc, byte[] body) {
         RpcError error = RpcError.of(ErrorCode.OVERLOADED, "the node is overloaded: retry later");
-        // Rejections are not throttled, so they must be cheap: a batch of 200 bytes would get 100 errors.
+        // Rejections are not workers, so they must be cheap: a batch of 200 bytes would get 100 errors.
         return body.length <= SMALL_BODY_BYTES && body.length > 0 && body[0] == '{'
                 ? rpc.refuse(body, error)
                 : JsonRpc.refuseUnread(error);
@@ -176,13 +173,12 @@ public final class RpcServer implements AutoCloseable {
             RpcConfig config,
             Probe health,
             Probe ready,
-            ThrottledCalls throttled,
+            Workers workers,
             JsonRpc rpc,
             Feed feed,
-            ByteBudget held,
+            LimitTree limits,
             Drain drain,
             Dashboard dashboard,
-            IntSupplier shedding,
             AccessPolicy access)
             implements HttpService {
         private static final String ROOT = "/";
@@ -199,24 +195,22 @@ public final class RpcServer implements AutoCloseable {
                 RpcConfig config,
                 Probe health,
                 Probe ready,
-                ThrottledCalls throttled,
+                Workers workers,
                 JsonRpc rpc,
                 Feed feed,
-                ByteBudget held,
+                LimitTree limits,
                 Drain drain,
-                Dashboard dashboard,
-                IntSupplier shedding) {
+                Dashboard dashboard) {
             this(
                     config,
                     health,
                     ready,
-                    throttled,
+                    workers,
                     rpc,
                     feed,
-                    held,
+                    limits,
                     drain,
                     dashboard,
-                    shedding,
                     new AccessPolicy(config.access()));
         }
 
@@ -270,10 +264,10 @@ public final class RpcServer implements AutoCloseable {
                     .flatMap(access::identify)
                     .map(caller -> new CallSocket(
                             rpc,
-                            throttled,
+                            workers,
                             feed,
-                            () -> held.share(GUARANTEED_RESPONSE_BYTES),
-                            AccessPolicy.client(head),
+                            this::responseMemory,
+                            AccessPolicy.scope(head, caller.rights()),
                             caller.rights(),
                             caller.token(),
                             config.http().sockets(),
@@ -286,8 +280,12 @@ public final class RpcServer implements AutoCloseable {
         }
 
         @Override
-        public int readPrice() {
-            return 2; // a quarter of a core
+        public ResourceScope scope(HttpHead head) {
+            return access.scope(head);
+        }
+
+        private Lease responseMemory(ResourceScope from) {
+            return limits.capacity(Resource.RPC_BUFFERS).open(from, GUARANTEED_RESPONSE_BYTES);
         }
 
         @Override
@@ -325,11 +323,12 @@ public final class RpcServer implements AutoCloseable {
         }
 
         private CompletableFuture<HttpAnswer> calls(HttpHead head, byte[] body, Rights rights) {
-            ByteBudget.Share share = held.share(GUARANTEED_RESPONSE_BYTES);
+            ResourceScope from = AccessPolicy.scope(head, rights);
+            Lease share = responseMemory(from);
             CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
-            Origin from = AccessPolicy.client(head);
+
             drain.callBegan();
-            throttled.run(
+            workers.run(
                     from,
                     () -> forward(rpc.answer(body, Caller.overHttp(from, rights, share)), answer),
                     () -> forward(busy(rpc, body), answer));

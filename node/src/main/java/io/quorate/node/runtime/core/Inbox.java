@@ -1,7 +1,7 @@
 package io.quorate.node.runtime.core;
 
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.protocol.ingress.Input;
-import io.quorate.protocol.types.PeerId;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queues inputs for the replica's thread. Adding never blocks. Consensus messages are taken first, then blocks and
- * transactions of trusted peers, then messages of untrusted peers.
+ * transactions of members, then messages of the public.
  *
- * <p>When a lane is full, or a peer has used up its share, a new input is dropped and counted. Peers send votes and
+ * <p>When a lane is full, or a sender has used up its share, a new input is dropped and counted. Peers send votes and
  * certificates again after the next status, and transactions with the next gossip. The node's own inputs (connections,
  * submissions) have a separate queue.
  */
@@ -21,28 +21,29 @@ public final class Inbox {
     private static final int CONSENSUS_CAPACITY = 16_384;
     private static final int BULK_CAPACITY = 16_384;
     private static final int OWN_CAPACITY = 65_536;
-    private static final int UNTRUSTED_CAPACITY = 16_384;
-    private static final int PEER_SHARE = 2_048;
-    /** Small enough that the shares of all untrusted peers fit into the lane. */
-    private static final int UNTRUSTED_SHARE = 256;
+    private static final int PUBLIC_CAPACITY = 16_384;
+    /** For the validator of a member, and as much for all its other nodes together. */
+    private static final int MEMBER_SHARE = 2_048;
+    /** Small enough that the shares of all public peers fit into the lane. */
+    private static final int PUBLIC_SHARE = 256;
 
     private final Queue<Item> own = new MpscArrayQueue<>(OWN_CAPACITY);
     private final Queue<Item> consensus = new MpscArrayQueue<>(CONSENSUS_CAPACITY);
     private final Queue<Item> bulk = new MpscArrayQueue<>(BULK_CAPACITY);
-    private final Queue<Item> untrusted = new MpscArrayQueue<>(UNTRUSTED_CAPACITY);
-    /** Number of queued inputs of each peer; no entry for zero. */
-    private final ConcurrentHashMap<PeerId, Integer> waiting = new ConcurrentHashMap<>();
+    private final Queue<Item> ofPublic = new MpscArrayQueue<>(PUBLIC_CAPACITY);
+    /** Number of queued inputs of each share; no entry for zero. */
+    private final ConcurrentHashMap<ResourceScope, Integer> waiting = new ConcurrentHashMap<>();
 
     private final AtomicLong dropped = new AtomicLong();
     private volatile @Nullable Thread parked;
 
-    /** A queued input, the peer whose share it uses, and a callback for when the replica takes it. */
-    record Item(@Nullable PeerId peer, Input input, Runnable taken) {}
+    /** A queued input, the share that it uses, and a callback for when the replica takes it. */
+    record Item(@Nullable ResourceScope share, Input input, Runnable taken) {}
 
     public enum Lane {
         CONSENSUS,
         BULK,
-        UNTRUSTED
+        PUBLIC
     }
 
     /** Adds an input of the node itself; false if the queue is full. */
@@ -53,19 +54,21 @@ public final class Inbox {
     /**
      * Adds an input from a peer; false if it was dropped.
      *
+     * @param connection the scope of the peer's connection
      * @param urgent whether to wake the replica; otherwise it takes the input together with the next one
      * @param taken run when the replica takes the input; never run if it was dropped
      */
-    public boolean offer(PeerId peer, Lane lane, Input input, boolean urgent, Runnable taken) {
-        if (waiting.merge(peer, 1, Integer::sum) > (lane == Lane.UNTRUSTED ? UNTRUSTED_SHARE : PEER_SHARE)) {
-            release(peer);
+    public boolean offer(ResourceScope connection, Lane lane, Input input, boolean urgent, Runnable taken) {
+        ResourceScope share = lane == Lane.PUBLIC ? connection : connection.parent();
+        if (waiting.merge(share, 1, Integer::sum) > (lane == Lane.PUBLIC ? PUBLIC_SHARE : MEMBER_SHARE)) {
+            release(share);
             dropped.incrementAndGet();
             wake();
             return false;
         }
-        boolean room = put(queue(lane), new Item(peer, input, taken), urgent);
+        boolean room = put(queue(lane), new Item(share, input, taken), urgent);
         if (!room) {
-            release(peer);
+            release(share);
         }
         return room;
     }
@@ -74,7 +77,7 @@ public final class Inbox {
         return switch (lane) {
             case CONSENSUS -> consensus;
             case BULK -> bulk;
-            case UNTRUSTED -> untrusted;
+            case PUBLIC -> ofPublic;
         };
     }
 
@@ -90,8 +93,8 @@ public final class Inbox {
         return true;
     }
 
-    private void release(PeerId peer) {
-        waiting.computeIfPresent(peer, (id, count) -> count == 1 ? null : count - 1);
+    private void release(ResourceScope share) {
+        waiting.computeIfPresent(share, (id, count) -> count == 1 ? null : count - 1);
     }
 
     /** Removes the next input; null if there is none. Only the replica's thread calls this. */
@@ -105,20 +108,20 @@ public final class Inbox {
             item = bulk.poll();
         }
         if (item == null) {
-            item = untrusted.poll();
+            item = ofPublic.poll();
         }
         if (item == null) {
             return null;
         }
-        if (item.peer() != null) {
-            release(item.peer());
+        if (item.share() != null) {
+            release(item.share());
         }
         item.taken().run();
         return item.input();
     }
 
     public boolean isEmpty() {
-        return own.isEmpty() && consensus.isEmpty() && bulk.isEmpty() && untrusted.isEmpty();
+        return own.isEmpty() && consensus.isEmpty() && bulk.isEmpty() && ofPublic.isEmpty();
     }
 
     /** Waits for an input until the timeout. May return early. Only the replica's thread calls this. */

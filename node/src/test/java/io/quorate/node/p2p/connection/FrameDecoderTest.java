@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.transport.Origin;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.MessageKind;
 import java.util.ArrayList;
@@ -17,8 +20,10 @@ class FrameDecoderTest {
     private static final int LONG = 5 * Frame.CHUNK_BYTES + 7;
 
     private final MessageCodec codec = MessageCodec.within(Limits.WIDEST);
-    private final PartialMessages partial = new PartialMessages(new ByteBudget(24L << 20), () -> 0);
-    private final MessageReader reader = new MessageReader(codec, new Traffic(), partial, () -> true, Runnable::run);
+    private final PartialMessages partial =
+            new PartialMessages(new Capacity(Resource.PARTIAL_MESSAGES.limit()), () -> 0);
+    private final MessageReader reader = new MessageReader(
+            codec, new Traffic(), partial, () -> ResourceScope.publicHost(Origin.UNKNOWN), Runnable::run);
     private final FrameDecoder decoder = new FrameDecoder(codec);
     private final EmbeddedChannel channel = new EmbeddedChannel(decoder);
 

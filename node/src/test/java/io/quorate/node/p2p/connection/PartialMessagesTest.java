@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.transport.Origin;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.MessageKind;
 import java.util.ArrayDeque;
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** network.md, Defence: incomplete messages use little memory, and only for a limited time. */
 class PartialMessagesTest {
-    private static final long LIMIT = 24L << 20;
+    private static final long LIMIT = 20L << 20;
 
     private static final int LONG = 4 << 20;
 
@@ -25,10 +28,13 @@ class PartialMessagesTest {
     /** Tasks queued for the event loop. */
     private final Queue<Runnable> tasks = new ArrayDeque<>();
 
-    private final PartialMessages partial = new PartialMessages(new ByteBudget(LIMIT), nanos::get);
+    private final PartialMessages partial =
+            new PartialMessages(new Capacity(Resource.PARTIAL_MESSAGES.limit()), nanos::get);
+
+    private int peers;
 
     @Test
-    void theOldestMessageOfAnUntrustedPeerIsDroppedFirst() {
+    void unfinishedMessagesOfThePublicDisplaceOnlyEachOtherTheOldestFirst() {
         Reassembly validator = reassembly(false);
         fill(validator, LONG - Frame.CHUNK_BYTES);
         List<Reassembly> untrustedPeers = new ArrayList<>();
@@ -74,7 +80,10 @@ class PartialMessagesTest {
     }
 
     private Reassembly reassembly(boolean untrusted) {
-        return new Reassembly(MessageCodec.within(Limits.WIDEST), Priority.BULK, partial, () -> untrusted, tasks::add);
+        ResourceScope scope = untrusted
+                ? ResourceScope.publicHost(Origin.UNKNOWN).connection("" + peers++)
+                : ResourceScope.validatorOf("bob");
+        return new Reassembly(MessageCodec.within(Limits.WIDEST), Priority.BULK, partial, () -> scope, tasks::add);
     }
 
     private void runTasks() {

@@ -3,13 +3,15 @@ package io.quorate.node.rpc.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.http.SocketPeer;
-import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.Limit;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Clocks;
-import io.quorate.node.transport.Origin;
-import io.quorate.node.transport.WorkBudget;
 import java.lang.ref.WeakReference;
 import java.time.InstantSource;
 import org.junit.jupiter.api.AfterEach;
@@ -20,8 +22,8 @@ class SubscriberTest {
             new FakeNode(),
             RpcConfig.Subscriptions.DEFAULT,
             () -> 0,
-            new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 0)));
-    private final Subscriber subscriber = feed.connect(new IdlePeer(), Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
+            new Rate(Resource.SUBSCRIPTION_TIME.limit(), new Clocks(InstantSource.system(), () -> 0, () -> 0)));
+    private final Subscriber subscriber = feed.connect(new IdlePeer(), ResourceScope.LOCAL, Rights.DEVELOPER, 1 << 20);
 
     private static final class IdlePeer implements SocketPeer {
         @Override
@@ -74,7 +76,7 @@ class SubscriberTest {
     }
 
     private Subscriber.Message message() {
-        return subscriber.message(new ByteBudget(0).share(0));
+        return subscriber.message(new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0));
     }
 
     private Subscription subscribe(Subscriber.Message message) {

@@ -8,7 +8,9 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.Chains;
-import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.TestClocks;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Verifier;
@@ -89,15 +91,12 @@ class VerifierFairnessTest {
     private final VerifierPool pool = new VerifierPool(
             new Ingress(Verifier.of(GENESIS, scheme, scheme), key -> false, known),
             inbox,
-            known,
-            peer -> Optional.empty(),
-            peer -> Optional.of(key(peer.equals(HONEST_NODE) ? HONEST : BYZANTINE)),
+            peer -> ResourceScope.validatorOf(peer.equals(HONEST_NODE) ? "honest" : "byzantine")
+                    .connection(peer.toString()),
             transaction -> false,
             () -> true,
-            () -> 1,
             1,
-            new UnverifiedMemory(1 << 20),
-            () -> 0);
+            new LimitTree(new TestClocks().clocks()));
 
     @AfterEach
     void close() {
@@ -107,7 +106,7 @@ class VerifierFairnessTest {
 
     /** The limit is the honest proposal's own cost, and the message that is being verified. Some votes skip the queue. */
     @ParameterizedTest
-    @CsvSource({"distant proposals, 1", "proposals of its own view, 451", "certificates, 3", "evidence, 2", "votes, 65"
+    @CsvSource({"distant proposals, 1", "proposals of its own view, 451", "certificates, 3", "evidence, 2", "votes, 129"
     })
     void aheadOfAnHonestProposal(String flood, int inProgress) throws Exception {
         Block block = block(transactions(HONEST_SIGNATURES - 1, ANY));

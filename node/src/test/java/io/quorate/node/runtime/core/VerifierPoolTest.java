@@ -2,6 +2,9 @@ package io.quorate.node.runtime.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Empty;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -11,15 +14,20 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
-import io.quorate.node.memory.ByteBudget;
-import io.quorate.node.memory.UnverifiedMemory;
-import io.quorate.node.memory.UnverifiedMemory.Holder;
+import io.quorate.node.limits.Capacity;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.ResourceScope.Level;
+import io.quorate.node.limits.TestClocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -39,6 +47,8 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +58,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests which thread verifies a message, and the limits of the queues. No peer's messages may block an event loop or
@@ -67,23 +79,27 @@ class VerifierPoolTest {
     private volatile CountDownLatch verificationGate = new CountDownLatch(0);
 
     private volatile EpochSets sets = EpochSets.of(new Epoch(1), GENESIS.validators());
-    private long nanos = Long.MAX_VALUE - 1_000;
+    private final TestClocks time = new TestClocks();
+    private volatile boolean isValidator;
     private final CertifiedSubjects certified = new CertifiedSubjects(() ->
             new ReplicaPosition(sets, Round.of(1, 1), Map.of(Round.of(1, 1), new ValidatorIndex(1)), BlockTime.EPOCH));
     private final Inbox inbox = new Inbox();
-    private final UnverifiedMemory memory = new UnverifiedMemory(1 << 20);
+    private final LimitTree limits = new LimitTree(time.clocks());
     private final VerifierPool verifierPool = new VerifierPool(
             new Ingress(Verifier.of(GENESIS, recordingScheme(), recordingScheme()), key -> false, certified),
             inbox,
-            certified,
-            peer -> peer.equals(EVE) ? Optional.of(Origin.UNKNOWN) : Optional.empty(),
-            peer -> Optional.empty(),
+            VerifierPoolTest::scope,
             transaction -> transaction.size() < 500,
-            () -> false,
-            () -> 1,
+            () -> isValidator,
             2,
-            memory,
-            () -> nanos);
+            limits);
+
+    private static ResourceScope scope(PeerId peer) {
+        return (peer.equals(EVE)
+                        ? ResourceScope.publicHost(Origin.UNKNOWN)
+                        : ResourceScope.validatorOf(peer.toString()))
+                .connection(peer.toString());
+    }
 
     @AfterEach
     void close() {
@@ -112,13 +128,17 @@ class VerifierPoolTest {
     }
 
     private static Transaction transaction(int bytes) {
+        return transaction(new byte[bytes]);
+    }
+
+    private static Transaction transaction(byte[] operation) {
         Signer sender = SignatureSchemes.ed25519().signer(new byte[32]);
         Transaction.Draft draft = new Transaction.Draft(
                 GENESIS.chain(),
                 sender.publicKey(),
                 new Transaction.Salt(1, 2),
                 new BlockTime(1_000),
-                List.of(new byte[bytes]));
+                List.of(operation));
         return draft.signed(Signature.of(new byte[64]));
     }
 
@@ -167,12 +187,80 @@ class VerifierPoolTest {
     }
 
     @Test
-    void theNumberOfTrackedPeersIsLimited() {
-        for (int i = 0; i < 3 * PerPeer.LIMIT; i++) {
-            verifierPool.receive(new PeerId("untrusted " + i), new Message.RangeRequest(new Height(1), 1));
-            verifierPool.receive(new PeerId("untrusted " + i), vote(1, i + 1));
+    void aFloodOfCheapMessagesOfThePublicIsDroppedAtItsRate() {
+        verificationGate = new CountDownLatch(1);
+        for (int i = 0; i < 6_000; i++) {
+            verifierPool.receive(EVE, vote(1, i + 1));
         }
-        assertThat(verifierPool.peers()).isLessThanOrEqualTo(PerPeer.LIMIT);
+
+        assertThat(limits.exceeded()).contains(new LimitTree.Exceeded(Resource.PEER_MESSAGES, Level.PUBLIC, 999));
+    }
+
+    /** 17 of these transactions are more than half of the burst. */
+    @Test
+    void aPublicPeerAddsToTheChainAtALimitedRate() throws InterruptedException {
+        Message flood = new Message.TransactionsMessage(Optional.empty(), Collections.nCopies(17, longTransaction()));
+        verifierPool.receive(EVE, flood);
+        verifierPool.receive(EVE, flood);
+        assertThat(verifiedInline(17)).isZero();
+        while (inbox.poll() == null) {
+            Thread.onSpinWait();
+        }
+        while (limits.rate(Resource.TRANSACTION_BYTES).waitNanos(scope(EVE)) == 0) {
+            Thread.onSpinWait();
+        }
+
+        verifierPool.receive(BOB, flood);
+        assertThat(verifiedBy(17)).allMatch(thread -> thread.startsWith("bulk-verifier"));
+        assertThat(limits.capacity(Resource.TRANSACTION_QUEUE).used())
+                .as("the second message")
+                .isPositive();
+
+        time.pass(Duration.ofSeconds(1));
+        assertThat(verifiedBy(17)).containsOnly("public-transactions-0");
+    }
+
+    @Test
+    void asManyAccusationsAsABlockTakesCostASecondOfThatRate() {
+        Transaction accusation = transaction(
+                Operation.of(SubmitEvidence.MODULE, Empty.getDefaultInstance()).encode());
+
+        assertThat(Application.MAX_ACCUSATIONS * TransactionPrice.of(accusation))
+                .isGreaterThan(128 << 10);
+    }
+
+    /** To replay a certificate, or to repeat a transaction in a made-up block, costs the sender nothing. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAValidatorChargesThePublicForSignatureChecks(boolean validator) throws InterruptedException {
+        isValidator = validator;
+        Rate rate = limits.rate(Resource.VERIFY_TIME);
+        verificationGate = new CountDownLatch(1);
+        verifierPool.receive(EVE, vote(1, 1));
+        assertThat(verifiedInline(1)).isZero();
+        time.compute(Duration.ofMillis(300));
+        verificationGate.countDown();
+        while (validator && rate.waitNanos(scope(EVE)) == 0) {
+            Thread.onSpinWait();
+        }
+
+        verifierPool.receive(EVE, vote(1, 2));
+        if (validator) {
+            assertThat(limits.capacity(Resource.CONSENSUS_QUEUE).used())
+                    .as("the second vote")
+                    .isPositive();
+            time.pass(Duration.ofSeconds(1));
+        }
+
+        assertThat(verifiedInline(1)).isZero();
+    }
+
+    private List<String> verifiedBy(int count) throws InterruptedException {
+        List<String> threads = new ArrayList<>();
+        while (threads.size() < count) {
+            threads.add(verifyingThreads.poll(1, TimeUnit.MINUTES).getName());
+        }
+        return threads;
     }
 
     @Test
@@ -210,32 +298,40 @@ class VerifierPoolTest {
     }
 
     @Test
-    void aFloodOfRequestsLeavesTheMessagesOfTheNextEpochOnlyTheirReserve() {
-        ByteBudget held = memory.of(Holder.NEXT_EPOCH);
+    void messagesOfTheNextEpochCountInTheTreeUntilTheirPeerLeaves() {
+        Capacity held = limits.capacity(Resource.NEXT_EPOCH);
         Ingress ingress = new Ingress(
-                Verifier.of(GENESIS, recordingScheme(), recordingScheme()), key -> false, certified, held::resize);
-        assertThat(memory.of(Holder.RPC).tryReserve(Holder.RPC.limit())).isTrue();
+                Verifier.of(GENESIS, recordingScheme(), recordingScheme()),
+                key -> false,
+                certified,
+                held.open(ResourceScope.NODE, 0)::resize);
 
         for (int i = 0; i < 20; i++) {
             assertThat(ingress.receive(EVE, proposal(2))).isEmpty();
         }
-        assertThat(held.used()).isPositive().isLessThanOrEqualTo(memory.reserve(Holder.NEXT_EPOCH));
+        assertThat(held.used()).isPositive().isLessThanOrEqualTo(24 << 20);
 
         ingress.forget(EVE);
         assertThat(held.used()).isZero();
     }
 
     @Test
-    void anUntrustedPeersMessagesCountInTheBudgetUntilItLeaves() {
+    void theMessagesOfAPublicPeerTakeBoundedMemoryAndAreVerifiedAfterItHasLeft() throws InterruptedException {
         verificationGate = new CountDownLatch(1);
         for (int i = 0; i < 20; i++) {
             verifierPool.receive(EVE, proposal(1));
         }
-        ByteBudget queued = memory.of(Holder.UNTRUSTED_MESSAGES);
-        assertThat(queued.used()).isPositive().isLessThanOrEqualTo(Holder.UNTRUSTED_MESSAGES.limit());
+        assertThat(limits.unverifiedBytes()).isPositive().isLessThanOrEqualTo(16 << 20);
 
         verifierPool.forget(EVE);
-        assertThat(queued.used()).isZero();
+        verificationGate.countDown();
+
+        for (long left = 20 - verifierPool.dropped(); left > 0; left--) {
+            while (inbox.poll() == null) {
+                inbox.await(TimeUnit.MILLISECONDS.toNanos(10));
+            }
+        }
+        assertThat(limits.unverifiedBytes()).isZero();
     }
 
     @Test
@@ -342,20 +438,17 @@ class VerifierPoolTest {
     }
 
     @Test
-    void inAFloodTheBlocksOfUntrustedPeersHaveOnlyTheirReserve() {
+    void madeUpBlocksOfThePublicTakeBoundedMemory() {
         verificationGate = new CountDownLatch(1);
-        assertThat(memory.of(Holder.RPC).tryReserve(Holder.RPC.limit())).isTrue();
         List<Transaction> body = List.of(longTransaction());
         BlockHeader header = header(
                 1, Block.bodySize(body), MerkleTree.root(List.of(body.get(0).bytes())));
 
-        for (int i = 0; i < 150; i++) {
+        for (int i = 0; i < 1_000; i++) {
             verifierPool.receive(EVE, new Message.BlockResponse(Block.of(header, body), Optional.empty()));
         }
 
-        assertThat(memory.of(Holder.UNTRUSTED_BLOCKS).used())
-                .isPositive()
-                .isLessThanOrEqualTo(memory.reserve(Holder.UNTRUSTED_BLOCKS));
+        assertThat(limits.unverifiedBytes()).isPositive().isLessThanOrEqualTo(40 << 20);
     }
 
     @Test
@@ -389,7 +482,7 @@ class VerifierPoolTest {
         verifierPool.receive(CHARLIE, vote(1, 1));
         assertThat(verifiedInline(1)).as("another peer's vote during the flood").isEqualTo(1);
 
-        nanos += TimeUnit.SECONDS.toNanos(1);
+        time.pass(Duration.ofSeconds(1));
         verifierPool.receive(BOB, vote(1, 1));
         assertThat(verifiedInline(1)).as("the same peer's vote, a second later").isEqualTo(1);
     }
@@ -471,7 +564,7 @@ class VerifierPoolTest {
         for (int i = 0; i < 20; i++) {
             Thread checker = verifyingThreads.poll(1, TimeUnit.MINUTES);
             assertThat(checker).isNotNull();
-            assertThat(checker.getName()).startsWith("untrusted-verifier");
+            assertThat(checker.getName()).startsWith("public-verifier");
         }
     }
 

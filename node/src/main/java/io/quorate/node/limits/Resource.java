@@ -1,0 +1,113 @@
+package io.quorate.node.limits;
+
+import static io.quorate.node.limits.ResourceScope.Level.CLIENT;
+import static io.quorate.node.limits.ResourceScope.Level.HANDSHAKES;
+import static io.quorate.node.limits.ResourceScope.Level.MEMBER;
+import static io.quorate.node.limits.ResourceScope.Level.MEMBERS;
+import static io.quorate.node.limits.ResourceScope.Level.NODE;
+import static io.quorate.node.limits.ResourceScope.Level.NODES;
+import static io.quorate.node.limits.ResourceScope.Level.PUBLIC;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+
+import java.util.Locale;
+
+/**
+ * All that the tree limits, with the numbers (operations.md, Limits). A resource with {@link Limit#NONE} gets its numbers
+ * from the settings of its server.
+ */
+public enum Resource {
+    // Held, in bytes.
+
+    /** Messages of peers that have not arrived completely. The longest that any chain allows has 12 MiB. */
+    PARTIAL_MESSAGES(Limit.of(MEMBERS, mib(24)).and(PUBLIC, mib(16))),
+    /** Votes, certificates and proposals that wait for a verifier. The largest block takes 32 MiB of memory. */
+    CONSENSUS_QUEUE(Limit.of(MEMBERS, mib(40)).and(PUBLIC, mib(16))),
+    /** Blocks, and the transactions of members, that wait for a verifier. They must not displace proposals. */
+    BULK_QUEUE(Limit.of(MEMBERS, mib(40)).and(PUBLIC, mib(40))),
+    /** Transactions of public peers that wait for {@link #TRANSACTION_BYTES}. */
+    TRANSACTION_QUEUE(Limit.of(PUBLIC, mib(16))),
+    /** Messages of an epoch whose validators are not known yet. */
+    NEXT_EPOCH(Limit.of(NODE, mib(24))),
+    /** Messages that wait for the thread of snapshots. */
+    SNAPSHOT_QUEUE(Limit.NONE),
+    /** Messages that wait until a peer reads them. */
+    SEND_QUEUE(Limit.of(MEMBERS, mib(48)).and(MEMBER, mib(16)).and(PUBLIC, mib(32))),
+    /** Requests until they are answered, and their answers until they are sent. */
+    RPC_BUFFERS(Limit.NONE),
+    /** Messages that wait until the client of a WebSocket reads them. */
+    WEBSOCKET_QUEUE(Limit.NONE),
+    METRICS_BUFFERS(Limit.NONE),
+
+    // Held, in slots.
+
+    /** Sockets of peers from their acceptance until their event loop gets to them. */
+    PEER_SOCKETS(Limit.of(MEMBERS, 64).and(HANDSHAKES, 64)),
+    PEER_HANDSHAKES(Limit.NONE),
+    /** Refused or replaced connections that wait for their peer to close them. */
+    CLOSING_PEERS(Limit.of(MEMBER, 8).and(PUBLIC, 32)),
+    RPC_SOCKETS(Limit.NONE),
+    RPC_CONNECTIONS(Limit.NONE),
+    METRICS_SOCKETS(Limit.NONE),
+    METRICS_CONNECTIONS(Limit.NONE),
+    WEBSOCKETS(Limit.NONE),
+    SUBSCRIPTIONS(Limit.NONE),
+    /** Requests that wait for a worker, or for {@link #CALL_TIME}. */
+    QUEUED_CALLS(Limit.NONE),
+    /** Calls that wait for a transaction of a client. */
+    WAITING_CALLS(Limit.NONE),
+    /** Reads that wait for a block. */
+    WAITING_READS(Limit.NONE),
+
+    // Spent, in processor time.
+
+    /** Decrypting and decoding what peers send, on the threads that also read votes. The wait is far below their timeouts. */
+    PEER_READ_TIME(Limit.of(NODES, cores(0.5))
+            .and(PUBLIC, cores(0.2))
+            .and(HANDSHAKES, cores(0.2))
+            .perSecond(ofSeconds(2), ofSeconds(2))),
+    /** Signature checks on a validator. Members are not limited: they take turns on threads of their own. */
+    VERIFY_TIME(Limit.of(PUBLIC, cores(0.25)).perSecond(ofSeconds(2), ofSeconds(60))),
+    /** Reading requests and writing answers. */
+    HTTP_TIME(Limit.of(PUBLIC, cores(0.25)).perSecond(ofSeconds(4), ofSeconds(60))),
+    CALL_TIME(Limit.of(CLIENT, cores(1)).and(PUBLIC, cores(0.5)).perSecond(ofSeconds(4), ofSeconds(60))),
+    SUBSCRIPTION_TIME(Limit.of(CLIENT, cores(0.25)).and(PUBLIC, cores(0.1)).perSecond(ofSeconds(2), ofSeconds(60))),
+
+    // Spent, in other units.
+
+    /** New connections, each of which costs several threads some time even if it sends nothing. */
+    CONNECTS(Limit.of(MEMBER, 1_000).and(PUBLIC, 1_000).and(HANDSHAKES, 1_000).perSecond(ofSeconds(4), ofSeconds(4))),
+    /** Messages of peers other than requested blocks. The replica looks at each. */
+    PEER_MESSAGES(Limit.of(PUBLIC, 10_000).perSecond(ofSeconds(1), ofSeconds(1))),
+    /** Votes that are verified on an event loop, which costs less than waking a verifier. */
+    INLINE_VOTES(Limit.of(MEMBER, 640).perSecond(ofMillis(200), ofMillis(200))),
+    /** Other signatures that are verified there. Few, because votes come first. */
+    INLINE_SIGNATURES(Limit.of(MEMBERS, 1_000).perSecond(ofMillis(150), ofMillis(150))),
+    /** What the public adds to the chain through this node, as peers and as callers together: 11 GB a day. */
+    TRANSACTION_BYTES(Limit.of(PUBLIC, 128 << 10).perSecond(ofSeconds(16), ofSeconds(200)));
+
+    @SuppressWarnings("ImmutableEnumChecker") // a record that copies its map
+    private final Limit limit;
+
+    Resource(Limit limit) {
+        this.limit = limit;
+    }
+
+    /** The numbers, unless a server sets its own. */
+    public Limit limit() {
+        return limit;
+    }
+
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    private static long mib(long count) {
+        return count << 20;
+    }
+
+    /** Nanoseconds of processor time in a second. */
+    private static long cores(double count) {
+        return Math.round(count * 1e9);
+    }
+}

@@ -1,0 +1,72 @@
+package io.quorate.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.TestClocks;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class WorkersTest {
+    private static final ResourceScope EVE = TestClocks.host("eve", 0);
+
+    private final TestClocks time = new TestClocks();
+    private final LimitTree limits = new LimitTree(time.clocks());
+    private final Rate rate = limits.rate(Resource.CALL_TIME);
+    private final Workers workers = new Workers(1, 1_000, limits);
+
+    @AfterEach
+    void close() {
+        workers.close();
+    }
+
+    private CompletableFuture<String> call(ResourceScope from) {
+        CompletableFuture<String> outcome = new CompletableFuture<>();
+        workers.run(from, () -> outcome.complete("ran"), () -> outcome.complete("refused"));
+        return outcome;
+    }
+
+    @Test
+    void onlySoManyCallsWaitForTheDebtOfThePublicAndNoneDelaysTheOperator() {
+        rate.charge(EVE, Duration.ofSeconds(10).toNanos());
+
+        List<CompletableFuture<String>> calls =
+                IntStream.range(0, 2_000).mapToObj(i -> call(EVE)).toList();
+
+        assertThat(call(ResourceScope.client("ci")).join()).isEqualTo("ran");
+        assertThat(calls).filteredOn(call -> !call.isDone()).hasSize(900);
+    }
+
+    @Test
+    void aCallThatWouldWaitForAMinuteIsRefusedAtOnce() {
+        rate.charge(EVE, Duration.ofSeconds(60).toNanos());
+
+        assertThat(call(EVE)).isCompletedWithValue("refused");
+    }
+
+    @Test
+    void aCallThatHasWaitedTooLongIsNotRun() {
+        rate.charge(EVE, Duration.ofMillis(1_010).toNanos());
+        CompletableFuture<String> delayed = call(EVE);
+
+        time.pass(Duration.ofSeconds(31));
+
+        assertThat(delayed.join()).isEqualTo("refused");
+    }
+
+    @Test
+    void aClientPaysForARefusal() {
+        workers.close();
+
+        workers.run(EVE, () -> {}, () -> time.compute(Duration.ofSeconds(2)));
+
+        assertThat(rate.waitNanos(EVE)).isPositive();
+    }
+}

@@ -1,5 +1,9 @@
 package io.quorate.chain;
 
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateEntry;
+import io.quorate.chain.snapshot.DerivedEntries;
+import io.quorate.chain.snapshot.RestartState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -88,7 +92,7 @@ final class MemberChain {
     static final String OK = "ok";
     private static final Map<String, Signer> KEYS = new ConcurrentHashMap<>();
 
-    final Genesis genesis;
+    Genesis genesis;
     final List<Event> events = new ArrayList<>();
     Chain chain;
     ValidatorSet set;
@@ -177,6 +181,24 @@ final class MemberChain {
                 SCHEME,
                 SCHEME,
                 ModuleErrors.IGNORE);
+    }
+
+    /** Goes on as a restarted chain with these validators. It keeps the id that requests are signed for. */
+    void restart(Genesis.Member... validators) {
+        genesis = genesis.restarted(ID, time, List.of(validators), genesis.parameters(),
+                new Genesis.Restart(ID, new Height(1), new BlockId(Hash.ZERO), Hash.ZERO));
+        List<StateEntry> old = stateEntries();
+        entries.clear();
+        store(RestartState.inherit(state(), old));
+        store(RestartState.seatValidators(state(), genesis));
+        new DerivedEntries(state(), this::store).add(stateEntries());
+        install();
+        set = genesis.validators();
+        epoch = new Epoch(1);
+    }
+
+    private List<StateEntry> stateEntries() {
+        return entries.entrySet().stream().map(entry -> new StateEntry(entry.getKey(), entry.getValue())).toList();
     }
 
     static Signer key(String name) {
@@ -344,8 +366,11 @@ final class MemberChain {
 
     private void store(Execution execution) {
         events.addAll(execution.events());
-        execution
-                .changes()
+        store(execution.changes());
+    }
+
+    private void store(StateChanges changes) {
+        changes
                 .entries()
                 .forEach((key, value) ->
                         value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));

@@ -198,7 +198,7 @@ final class GenesisReader {
         return new Genesis.Member(name, consensusKey, account, member.stake(), file);
     }
 
-    // members.md, Genesis ceremony: the consensus key itself has signed which owner key stands beside it
+    // membership.md, Found a network: the consensus key itself has signed which owner key stands beside it
     private ByteString file(MemberFile file, String name, PublicKey consensusKey, PublicKey account) {
         MemberFiles.check(file, new KeySchemes(scheme, SignatureSchemes.ed25519()));
         require(file.getName().equals(name), "is the file of another member, " + file.getName());

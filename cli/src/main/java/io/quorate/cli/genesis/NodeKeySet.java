@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * The keys that a new member keeps on its node: members.md, Members and keys.
+ * The keys that a new member keeps on its node: membership.md, Found a network.
  *
  * @param operator the keystore's account key
  * @param consensus empty for a member without a validator

@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate member new}: members.md, Genesis ceremony. */
+/** {@code quorate member new}: membership.md, Found a network. */
 @Command(
         name = "new",
         header = "Write a member file, with which an organisation founds or joins a chain.",

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** members.md, Genesis ceremony. Organisation b assembles genesis, and would like to take the seat of a. */
+/** membership.md, Found a network. Organisation b assembles genesis, and would like to take the seat of a. */
 class CeremonyTest {
     @TempDir
     private static Path directory = Path.of("");

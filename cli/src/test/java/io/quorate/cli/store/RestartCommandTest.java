@@ -1,5 +1,14 @@
 package io.quorate.cli.store;
 
+import io.quorate.chain.proto.GovernanceProto.SetParameters;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.governance.Configuration;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.ledger.proto.KvProto;
+import com.google.protobuf.ByteString;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -194,6 +203,43 @@ class RestartCommandTest {
 
         assertThat(fail(apply)).contains("it has other parameters");
         assertThat(succeed(apply + " --epoch-duration 7m")).contains("block interval 50ms, epoch 7m");
+    }
+
+    @Test
+    void theParametersAndModulesInForceAreInTheNewGenesis() throws Exception {
+        succeed("genesis new --development 1 --block-interval 50ms --epoch-duration 1s --out @governed.json");
+        ByteString settings = KvProto.Settings.newBuilder().setMaxKeys(7).setMaxBytes(1 << 20).build().toByteString();
+        try (Node node = start("alice", "governed.json", "governed")) {
+            BlockTime expiry = new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5));
+            OwnerAction.Builder approval = OwnerAction.newBuilder();
+            SetParameters.Builder change = approval.getApproveBuilder()
+                    .setSalt(ByteString.copyFrom(new byte[Proposals.SALT_BYTES]))
+                    .setExpiry(expiry.millis())
+                    .addActionsBuilder()
+                    .getSetParametersBuilder();
+            change.getParametersBuilder().setBlockIntervalMillis(70);
+            change.addSettingsBuilder().setModule("kv").setSettings(settings);
+            Signer alice = DevelopmentKeys.ALICE.account().signer();
+            ChainId chain = node.genesis().chain();
+            Transaction request = new TransactionBuilder(chain, expiry)
+                    .add(OwnerRequests.operation(OwnerRequests.sign(
+                            OwnerRequests.of(chain, "alice", 1, expiry, List.of(approval.build())), alice)))
+                    .sign(alice);
+            assertThat(node.submit(request).get()).isEmpty();
+            node.whenFinal(request.id()).get(2, TimeUnit.MINUTES);
+            // Each write waits for a block, until the epoch has ended.
+            while (new Configuration(node.genesis(), node.blocks().state()).pending().hasParameters()) {
+                put(node, "waiting");
+            }
+        }
+        String source = " --old-chain @governed.json --in @governed.snapshot";
+        succeed("snapshot export --base-path @governed --chain @governed.json --out @governed.snapshot");
+        succeed("restart plan" + source + " --keep alice --out @successor.json");
+        succeed("restart apply" + source + " --chain @successor.json --base-path @successor");
+
+        Genesis successor = GenesisFile.read(directory.resolve("successor.json"));
+        assertThat(successor.blockInterval()).hasMillis(70);
+        assertThat(KvProto.Settings.parseFrom(successor.modules().get(1).settings()).getMaxKeys()).isEqualTo(7);
     }
 
     private static void writeMemberFile(String name, DevelopmentKeys keys) throws IOException {

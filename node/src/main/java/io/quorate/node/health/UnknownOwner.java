@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An owner key that controls this node's validator, and that the node was not told of: members.md, Genesis ceremony.
+ * An owner key that controls this node's validator, and that the node was not told of: membership.md, Found a network.
  *
  * @param member the member whose validator has a consensus key of this node
  * @param owner the address of its owner key

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** members.md, Genesis ceremony: a node warns if its consensus key stands beside an owner key that it was not told of. */
+/** membership.md, Found a network: a node warns if its consensus key stands beside an owner key that it was not told of. */
 class UnknownOwnerTest {
     private static final PublicKey OWNER = TestFounders.key("a", Role.OWNER).publicKey();
     private static final ReadableState STATE = StakingRules.firstEntries(

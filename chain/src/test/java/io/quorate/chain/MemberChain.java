@@ -1,9 +1,5 @@
 package io.quorate.chain;
 
-import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StateEntry;
-import io.quorate.chain.snapshot.DerivedEntries;
-import io.quorate.chain.snapshot.RestartState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -35,6 +31,8 @@ import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.snapshot.DerivedEntries;
+import io.quorate.chain.snapshot.RestartState;
 import io.quorate.chain.staking.ConsensusKeys;
 import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingOperation;
@@ -51,6 +49,8 @@ import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockHeader;
@@ -185,7 +185,11 @@ final class MemberChain {
 
     /** Goes on as a restarted chain with these validators. It keeps the id that requests are signed for. */
     void restart(Genesis.Member... validators) {
-        genesis = genesis.restarted(ID, time, List.of(validators), genesis.parameters(),
+        genesis = genesis.restarted(
+                ID,
+                time,
+                List.of(validators),
+                genesis.parameters(),
                 new Genesis.Restart(ID, new Height(1), new BlockId(Hash.ZERO), Hash.ZERO));
         List<StateEntry> old = stateEntries();
         entries.clear();
@@ -198,7 +202,9 @@ final class MemberChain {
     }
 
     private List<StateEntry> stateEntries() {
-        return entries.entrySet().stream().map(entry -> new StateEntry(entry.getKey(), entry.getValue())).toList();
+        return entries.entrySet().stream()
+                .map(entry -> new StateEntry(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     static Signer key(String name) {
@@ -370,8 +376,7 @@ final class MemberChain {
     }
 
     private void store(StateChanges changes) {
-        changes
-                .entries()
+        changes.entries()
                 .forEach((key, value) ->
                         value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
     }

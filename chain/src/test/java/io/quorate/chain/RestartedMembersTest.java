@@ -27,7 +27,8 @@ class RestartedMembersTest {
     private final MemberChain chain = new MemberChain();
 
     private static Genesis.Member kept(String name) {
-        return new Genesis.Member(name, key(name + " consensus").publicKey(), key(name + " owner").publicKey(), STAKE);
+        return new Genesis.Member(
+                name, key(name + " consensus").publicKey(), key(name + " owner").publicKey(), STAKE);
     }
 
     /** Member a, with a file of other keys. */
@@ -40,13 +41,19 @@ class RestartedMembersTest {
                         Map.entry(Role.NODE, key("a node")),
                         Map.entry(Role.CONSENSUS, key("a consensus"))),
                 List.of());
-        return new Genesis.Member("a", key("a consensus").publicKey(), key("a owner").publicKey(), STAKE, Optional.of(file.toByteString()));
+        return new Genesis.Member(
+                "a",
+                key("a consensus").publicKey(),
+                key("a owner").publicKey(),
+                STAKE,
+                Optional.of(file.toByteString()));
     }
 
     @Test
     void membersAndRevocationsStayAndOnlyTheNewValidatorsHaveStake() {
         assertThat(chain.send("a operator", chain.register("a/ci", "ci", ""))).isEqualTo(OK);
-        assertThat(chain.ask("b", action -> action.getRevokeKeyBuilder().setAddress(MemberChain.address("b operator")))).isEqualTo(OK);
+        assertThat(chain.ask("b", action -> action.getRevokeKeyBuilder().setAddress(MemberChain.address("b operator"))))
+                .isEqualTo(OK);
 
         chain.restart(kept("a"), kept("b"), MemberFiles.founder(MemberChain.file("e"), STAKE));
 
@@ -86,9 +93,13 @@ class RestartedMembersTest {
         assertThat(chain.send("a operator", write("a/note"))).isEqualTo("invalid block: KEY_REVOKED");
         assertThat(chain.send("new operator", write("a/note"))).isEqualTo(OK);
         assertThat(chain.send("ci", write("a/note"))).isEqualTo(OK);
-        var request = chain.request("a", action -> action.setApprove(chain.propose(expel -> expel.getExpelBuilder().setMember("b"))));
+        var request = chain.request(
+                "a",
+                action -> action.setApprove(
+                        chain.propose(expel -> expel.getExpelBuilder().setMember("b"))));
         assertThat(chain.send("a node", MemberChain.signed(request, "a owner"))).isNotEqualTo(OK);
-        assertThat(chain.send("a node", MemberChain.signed(request, "new owner"))).isEqualTo(OK);
+        assertThat(chain.send("a node", MemberChain.signed(request, "new owner")))
+                .isEqualTo(OK);
         assertThat(chain.member("b").getExpelled()).isTrue();
     }
 
@@ -97,9 +108,14 @@ class RestartedMembersTest {
         assertThatThrownBy(() -> new MemberChain().restart(rekeyed("new owner", "b operator")))
                 .hasMessageContaining("to member b");
         assertThatThrownBy(() -> new MemberChain()
-                        .restart(new Genesis.Member("a", key("a consensus").publicKey(), key("b owner").publicKey(), STAKE)))
+                        .restart(new Genesis.Member(
+                                "a",
+                                key("a consensus").publicKey(),
+                                key("b owner").publicKey(),
+                                STAKE)))
                 .hasMessageContaining("another account");
-        assertThat(chain.decide(action -> action.getExpelBuilder().setMember("d"))).isEqualTo(OK);
+        assertThat(chain.decide(action -> action.getExpelBuilder().setMember("d")))
+                .isEqualTo(OK);
         assertThatThrownBy(() -> chain.restart(kept("d"))).hasMessageContaining("was expelled");
     }
 }

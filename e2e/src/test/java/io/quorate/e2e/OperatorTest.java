@@ -42,6 +42,10 @@ class OperatorTest {
             assertThat(own.status()).as(own.toString()).isZero();
             assertThat(own.out()).contains("registered validator-1/mine");
 
+            assertThat(shell.run("quorate diagnose --rpc " + client.url()).out())
+                    .as("the node was started without the setting owner of its node.toml")
+                    .containsPattern("owner +this node's consensus key belongs to member validator-1");
+
             Rpc anonymous = client.with(Optional.empty());
             assertThat(anonymous
                             .post(Rpc.body("kv.put", Map.of("key", "k", "value", "v")))

@@ -1,20 +1,17 @@
 package io.quorate.cli.store;
 
-import io.quorate.chain.proto.GovernanceProto.SetParameters;
-import io.quorate.chain.proto.GovernanceProto.OwnerAction;
-import io.quorate.chain.governance.Configuration;
-import io.quorate.chain.governance.OwnerRequests;
-import io.quorate.chain.governance.Proposals;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.ledger.proto.KvProto;
-import com.google.protobuf.ByteString;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.genesis.MemberFileFormat;
+import io.quorate.chain.governance.Configuration;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.SetParameters;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.genesis.NodeKeySet;
@@ -22,7 +19,9 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.proto.KvProto;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
@@ -32,6 +31,7 @@ import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.journal.FileSigningJournal;
@@ -208,7 +208,11 @@ class RestartCommandTest {
     @Test
     void theParametersAndModulesInForceAreInTheNewGenesis() throws Exception {
         succeed("genesis new --development 1 --block-interval 50ms --epoch-duration 1s --out @governed.json");
-        ByteString settings = KvProto.Settings.newBuilder().setMaxKeys(7).setMaxBytes(1 << 20).build().toByteString();
+        ByteString settings = KvProto.Settings.newBuilder()
+                .setMaxKeys(7)
+                .setMaxBytes(1 << 20)
+                .build()
+                .toByteString();
         try (Node node = start("alice", "governed.json", "governed")) {
             BlockTime expiry = new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5));
             OwnerAction.Builder approval = OwnerAction.newBuilder();
@@ -228,7 +232,9 @@ class RestartCommandTest {
             assertThat(node.submit(request).get()).isEmpty();
             node.whenFinal(request.id()).get(2, TimeUnit.MINUTES);
             // Each write waits for a block, until the epoch has ended.
-            while (new Configuration(node.genesis(), node.blocks().state()).pending().hasParameters()) {
+            while (new Configuration(node.genesis(), node.blocks().state())
+                    .pending()
+                    .hasParameters()) {
                 put(node, "waiting");
             }
         }
@@ -239,7 +245,9 @@ class RestartCommandTest {
 
         Genesis successor = GenesisFile.read(directory.resolve("successor.json"));
         assertThat(successor.blockInterval()).hasMillis(70);
-        assertThat(KvProto.Settings.parseFrom(successor.modules().get(1).settings()).getMaxKeys()).isEqualTo(7);
+        assertThat(KvProto.Settings.parseFrom(successor.modules().get(1).settings())
+                        .getMaxKeys())
+                .isEqualTo(7);
     }
 
     private static void writeMemberFile(String name, DevelopmentKeys keys) throws IOException {

@@ -23,6 +23,10 @@ run(async () => {
   await untilSays(page, '#verdict', 'Finalizing blocks');
   await untilSays(page, '#who', 'chain local4 · alice');
 
+  // The members, who have made no proposal.
+  await until(page, () => Array.from(document.querySelectorAll('#members tbody th'), (cell) => cell.textContent).join() === 'alice,bob,charlie,dave');
+  assert.equal(await page.locator('#upgrade').isVisible(), false);
+
   // Votes arrive: of one view, and later of another, with the quorum that they make.
   const viewShown = () => page.locator('#round-title').textContent();
   await until(page, () => document.querySelectorAll('#votes circle.notarize').length >= 3

@@ -3,6 +3,8 @@ package io.quorate.chain;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.governance.Configuration;
+import io.quorate.chain.governance.OwnerAuthentication;
+import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.members.KeySchemes;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
@@ -282,6 +284,24 @@ public final class Chain implements Application {
         Sender sender = new Members(state).sender(transaction.sender());
         return SenderRights.denial(rules.genesis().access(), sender, transaction)
                 .map(Chain::refusal);
+    }
+
+    /**
+     * Why a well-formed owner request is not authentic on a state, so that no node should carry it; empty if it is. Its
+     * actions may still fail.
+     */
+    public Optional<Refusal> refuseOwnerRequest(
+            ReadableState state, BlockTime time, GovernanceProto.SignedOwnerRequest signed) {
+        try {
+            OwnerAuthentication.requireSigned(
+                    OwnerAuthentication.requireNext(
+                            rules.chain(), new Members(state), time, OwnerRequests.decode(signed.getRequest())),
+                    signed,
+                    rules.schemes());
+            return Optional.empty();
+        } catch (RejectedException e) {
+            return Optional.of(refusal(e));
+        }
     }
 
     @Override

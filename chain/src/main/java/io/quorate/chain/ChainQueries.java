@@ -1,5 +1,7 @@
 package io.quorate.chain;
 
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.staking.ActivationForecast;
@@ -28,6 +30,17 @@ import java.util.SortedMap;
 public record ChainQueries(ReadableState state) {
     /** Maximum number of entries in a page. */
     public static final int MAX_PAGE = 100;
+
+    /** The account whose stake a key stands for: that of its member, even if the key is revoked, or a guest's own. */
+    public PublicKey accountOf(PublicKey key) {
+        Sender sender = new Members(state).sender(key);
+        if (sender instanceof Sender.Revoked revoked) {
+            return Members.key(revoked.member().getAccount());
+        }
+        return sender.active()
+                .map(active -> Members.key(active.member().getAccount()))
+                .orElse(sender.address());
+    }
 
     public Optional<ValidatorAccount> validator(PublicKey account) {
         return ValidatorAccount.find(state, account);

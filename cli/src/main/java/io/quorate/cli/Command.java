@@ -18,6 +18,7 @@ import io.quorate.cli.genesis.TestnetCommand;
 import io.quorate.cli.keys.KeyCommand;
 import io.quorate.cli.keys.TokenCommand;
 import io.quorate.cli.members.MemberCommand;
+import io.quorate.cli.members.ProposalCommand;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.simulate.ReplayCommand;
@@ -66,6 +67,7 @@ enum Command {
     RECEIPT,
     VERIFY,
     MEMBER,
+    PROPOSAL,
     VALIDATOR,
     KEY,
     TOKEN,
@@ -87,7 +89,7 @@ enum Command {
 
     /** Whether the command creates and verifies so few signatures that loading a native library would take longer. */
     boolean usesFewSignatures() {
-        return EnumSet.of(REGISTER, OPEN, VOTE, COMMIT, REVEAL, KV, CALL, MEMBER, VALIDATOR, KEY, GENESIS)
+        return EnumSet.of(REGISTER, OPEN, VOTE, COMMIT, REVEAL, KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY, GENESIS)
                 .contains(this);
     }
 
@@ -117,6 +119,7 @@ enum Command {
             case RECEIPT -> new ReceiptCommand(terminal);
             case VERIFY -> new VerifyCommand(terminal);
             case MEMBER -> new MemberCommand(terminal).specification();
+            case PROPOSAL -> new ProposalCommand(terminal).specification();
             case VALIDATOR -> new ValidatorCommand(terminal);
             case KEY -> new KeyCommand(terminal).specification(subcommand);
             case TOKEN -> new TokenCommand(terminal);

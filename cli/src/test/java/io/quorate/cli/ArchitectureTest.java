@@ -155,8 +155,8 @@ class ArchitectureTest {
                 "terminal",
                 "options rpc",
                 "audit bench genesis keys node simulate status",
-                "devnet store transactions",
-                "decisions members validators",
+                "devnet members store transactions",
+                "decisions validators",
                 ROOT);
     }
 

@@ -48,7 +48,7 @@ class MainTest {
         --port abc                         | --port: "abc" is not a port: give a number from 0 to 65535
         --port                             | node: missing required parameter for option '--port' (PORT) (see quorate node --help)
         vote --instance a --decison x --value y | vote: unknown option --decison; did you mean --decision? (see quorate vote --help)
-        validator join --bob                   | validator join: missing required option: '--name=NAME' (see quorate validator join --help)
+        member prove-key --key k.json --role node --member m | member prove-key: missing required option: '--out=FILE' (see quorate member prove-key --help)
         key inspct                         | key: unknown subcommand "inspct"; did you mean "inspect"? (see quorate key --help)
         key inspect                        | key inspect: specify either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie
         genesis show locl                  | there is no chain "locl"; did you mean "local"? (or give the path of a genesis file)

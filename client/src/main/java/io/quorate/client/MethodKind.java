@@ -20,11 +20,16 @@ enum MethodKind {
                     "module.query",
                     "kv.prove",
                     "chain.receipt",
-                    "consensus.grant",
+                    "member.list",
+                    "member.get",
+                    "proposal.list",
+                    "proposal.get",
+                    "chain.parameters",
+                    "chain.upgrade",
                     "tx.get",
                     "tx.wait" -> READ;
             case "tx.submit" -> SUBMIT;
-            case "kv.put", "module.call" -> SIGNED_WRITE;
+            case "kv.put", "module.call", "member.submit" -> SIGNED_WRITE;
             case "net.peers", "module.list", "system.identity", "rpc.discover" -> QUERY;
             default -> {
                 if (method.startsWith("system.")) {

@@ -21,9 +21,20 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import io.quorate.chain.governance.Governance;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.GovernanceProto.Admit;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.Slashed;
 import io.quorate.chain.staking.StakingOperation;
@@ -81,7 +92,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *   CastVote; majority, ties                                 OpenBallotTest
  *   CommitBallot, RevealBallot; secret ballots               SecretBallotTest
  *   PruneDecision                                            PruningTest
- *   Join, Leave, Unjail, RotateKey, GrantStake               ChangeTest, StakingPropertyTest (LINE_FULL: ChangeTest)
+ *   Join, Leave, Unjail, RotateKey, owner requests           ChangeTest, StakingPropertyTest (LINE_FULL: ChangeTest)
  *   SubmitEvidence                                           PenaltyTest (EVIDENCE_TOO_OLD: PenaltyTest)
  *   supermajority                                            SupermajorityTest
  *   weighting                                                WeightingTest
@@ -266,7 +277,7 @@ class LedgerTableTest {
          * Two accounts join the validators, rotate a key, are punished for two kinds of faults, and leave or return.
          */
         @Test
-        void joinLeaveUnjailRotateKeyGrantStakeAndSubmitEvidence() throws Exception {
+        void joinLeaveUnjailRotateKeyProposalsAndSubmitEvidence() throws Exception {
             Signer erinsFirst = ledger().newAccount();
             Signer erins = ledger().newAccount();
             Signer finns = ledger().newAccount();
@@ -287,6 +298,18 @@ class LedgerTableTest {
             awaitNoSeat(ERIN);
             ledger().fails("NO_STAKE", ERIN, List.of(new StakingOperation.Unjail()));
 
+            Signer operator = ledger().newAccount();
+            MemberFile file = MemberFiles.create(
+                    "erin", List.of(Map.entry(Role.OWNER, ERIN), Map.entry(Role.OPERATOR, operator)), List.of());
+            Admit.Builder admit = Admit.newBuilder().setFile(file);
+            assertThat(approveByAll(admit.setStake(1L << 61)).path("failure").asText())
+                    .contains("STAKE_LIMIT");
+            assertThat(approveByAll(admit.setStake(2)).path("status").asText()).isEqualTo("executed");
+            ledger().fails("WRONG_ROLE", operator, List.of(new StakingOperation.Leave()));
+            assertQueued(operator, new StakingOperation.Unjail());
+            assertThat(awaitSeat(ERIN, erins.publicKey()).path("power").asLong())
+                    .isEqualTo(2);
+
             ObjectNode finn = ledger().seat(FINN.publicKey()).orElseThrow();
             Operation twoVotes =
                     failures().equivocation(finn, finns, finn.path("epoch").asLong());
@@ -301,6 +324,34 @@ class LedgerTableTest {
             awaitNoSeat(ERIN);
             awaitNoSeat(FINN);
             ledger().fails("NOT_A_VALIDATOR", ERIN, List.of(new StakingOperation.Leave()));
+        }
+
+        /** Beside a fourth validator, a quorum takes all three founders. Returns the state of the proposal. */
+        private JsonNode approveByAll(Admit.Builder admit) throws Exception {
+            BlockTime expiry = ledger().now().plus(Duration.ofHours(1));
+            OwnerAction.Builder approve = OwnerAction.newBuilder();
+            approve.getApproveBuilder()
+                    .setSalt(ByteString.copyFrom(new byte[Proposals.SALT_BYTES]))
+                    .setExpiry(expiry.millis())
+                    .addActionsBuilder()
+                    .setAdmit(admit);
+            for (DevelopmentKeys founder : List.of(ALICE, BOB, CHARLIE)) {
+                long sequence = alice().result("member.get", with("name", founder.id()))
+                        .at("/member/nextSequence")
+                        .asLong();
+                OwnerRequest request =
+                        OwnerRequests.of(ledger().chain(), founder.id(), sequence, expiry, List.of(approve.build()));
+                JsonNode receipt = ledger().receipt(
+                                account(founder),
+                                List.of(OwnerRequests.operation(OwnerRequests.sign(request, account(founder)))));
+                assertThat(receipt.path("ok").asBoolean())
+                        .as(receipt.toString())
+                        .isTrue();
+            }
+            return alice().result(
+                            "proposal.get",
+                            with("id", Proposals.id(approve.getApprove()).toHex()))
+                    .path("proposal");
         }
 
         private void assertPunished(Signer account, long penalty, Operation evidence) throws Exception {
@@ -682,18 +733,22 @@ class LedgerTableTest {
 
     // ---- ledger.md, Decisions: codes
 
-    /** The codes that modules declare, except those of the test of the validators' operations and of unit tests. */
+    /** The codes that modules declare, except those of the test of the validators' operations, and those that unit tests provoke, as of members and governance. */
     static Stream<String> codes() {
         Set<String> elsewhere = Set.of(
                 "JAILED_FOR_GOOD",
                 "JAILED",
                 "NO_STAKE",
-                "ALREADY_GRANTED",
+                "WRONG_ROLE",
+                "STAKE_LIMIT",
+                "MEMBER_LEFT",
+                "LAST_VALIDATOR",
                 "ALREADY_PUNISHED",
                 "LINE_FULL",
                 "EVIDENCE_TOO_OLD",
                 "TOO_MANY_REVEALS");
         return Ledger.SCHEMAS.all().stream()
+                .filter(schema -> !List.of(Members.MODULE, Governance.MODULE).contains(schema.name()))
                 .flatMap(schema -> schema.failures().stream())
                 .map(FailureReason::code)
                 .distinct()

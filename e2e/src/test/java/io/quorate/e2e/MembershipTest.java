@@ -1,16 +1,19 @@
 package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.module.Operation;
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.options.KeyFiles;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.protocol.types.Bytes;
@@ -79,29 +82,28 @@ class MembershipTest {
         AtomicBoolean ended = new AtomicBoolean();
         ExecutorService pool = Executors.newSingleThreadExecutor();
         try {
-            ChainId chain = GenesisFile.read(net.resolve("genesis.json")).chain();
-            Future<Integer> load = pool.submit(() -> write(founders.get(0).client(), chain, ended));
+            Future<Integer> load = pool.submit(() -> write(founders.get(0), ended));
 
-            Machine fifth = newcomer(5);
-            admit(fifth, founders);
+            manageKeys(founders.get(1));
+            Machine fifth = admit(5, founders);
             String key = rotate(founders.get(3));
             awaitSet("validator-1", "validator-2", "validator-3", "validator-4", "validator-5");
             awaitVote("validator-4", key);
 
             List<Machine> present = List.copyOf(machines);
-            List<Machine> two = List.of(newcomer(6), newcomer(7));
-            for (Machine machine : two) {
-                admit(machine, present);
-            }
+            admit(6, present);
+            admit(7, List.copyOf(machines));
             awaitSet(IntStream.rangeClosed(1, 7)
                     .mapToObj(number -> "validator-" + number)
                     .toArray(String[]::new));
 
             for (Machine machine : machines.subList(0, 3)) {
-                String said = run(3, machine, "");
-                assertThat(said).containsPattern("the validator is out of the set from epoch \\d+");
+                assertThat(run("validator leave", machine, Map.of())).contains("out of the set");
             }
             awaitSet("validator-4", "validator-5", "validator-6", "validator-7");
+            assertThatThrownBy(() -> run("validator join", founders.get(1), Map.of()))
+                    .hasMessageContaining("MEMBER_LEFT");
+
             // Only those that joined sign now, with the one that stayed.
             long height = height(fifth);
             Await.until("blocks of the new set", this::toString, () -> height(fifth) > height + 3);
@@ -138,14 +140,14 @@ class MembershipTest {
         AtomicBoolean ended = new AtomicBoolean();
         ExecutorService pool = Executors.newSingleThreadExecutor();
         try {
-            ChainId chain = GenesisFile.read(net.resolve("genesis.json")).chain();
-            Future<Integer> load = pool.submit(() -> write(machines.get(0).client(), chain, ended));
+            Future<Integer> load = pool.submit(() -> write(machines.get(0), ended));
             assertThat(keyLengths()).containsOnly(32);
             assertThat(GenesisFile.read(net.resolve("genesis.json")).members())
                     .allMatch(member -> member.accountKey().length() == PublicKey.ADDRESS_BYTES);
 
             for (Machine machine : machines) {
-                assertThat(run(4, machine, "")).containsPattern("key [0-9a-f]{3968} is active from epoch \\d+");
+                assertThat(run("key rotate", machine, Map.of()))
+                        .containsPattern("key [0-9a-f]{3968} is active from epoch \\d+");
             }
             Await.until(
                     "keys of the new scheme only",
@@ -156,7 +158,7 @@ class MembershipTest {
             String receipt = directory.resolve("receipt.json").toString();
             succeed(
                     "receipt",
-                    "--key=load",
+                    "--key=validator-1/load",
                     "--out=" + receipt,
                     "--rpc=" + machines.get(3).client().url());
             assertThat(succeed("verify", receipt, "--chain=" + net.resolve("genesis.json")))
@@ -184,58 +186,86 @@ class MembershipTest {
     }
 
     /** Writes one value after the other. Each must become final. */
-    private static int write(Rpc client, ChainId chain, AtomicBoolean ended) throws Exception {
-        QuorateClient node =
-                new QuorateClient(RpcClient.at(client.url().toString()).connection());
+    private static int write(Machine machine, AtomicBoolean ended) throws Exception {
+        ChainId chain =
+                GenesisFile.read(machine.files().resolve("genesis.json")).chain();
+        Signer operator = KeyFiles.load(
+                "--key",
+                machine.files().resolve("data/keystore/account.json"),
+                Optional.of(machine.files().resolve("passphrase")),
+                Terminal.system());
+        QuorateClient node = new QuorateClient(
+                RpcClient.at(machine.client().url().toString()).connection());
         int count = 0;
         while (!ended.get()) {
             count++;
-            Operation put = new KvOperation.PutValue("load", Bytes.of(new byte[] {(byte) count}), Optional.empty());
+            Operation put = new KvOperation.PutValue(
+                    machine.name() + "/load", Bytes.of(new byte[] {(byte) count}), Optional.empty());
             Submission answer = node.submit(
                     new TransactionBuilder(chain, node.expiry(Duration.ofMinutes(5)))
                             .add(put)
-                            .sign(DevelopmentKeys.EVE.account().signer()),
+                            .sign(operator),
                     WAIT);
             assertThat(answer).as("write %s", count).isInstanceOf(Submission.Final.class);
         }
         return count;
     }
 
-    /** The first two steps: a new organisation makes keys and starts a node. */
-    private Machine newcomer(int number) throws IOException, InterruptedException {
+    /** A new organisation writes its member file, a quorum admits it, and it starts its node and joins. */
+    private Machine admit(int number, List<Machine> present) throws IOException, InterruptedException {
         String name = "validator-" + number;
         Path files = Files.createDirectories(directory.resolve("net").resolve(name));
-        Files.setPosixFilePermissions(
-                Files.writeString(files.resolve("passphrase"), "the passphrase of " + name + "\n"),
-                PosixFilePermissions.fromString("rw-------"));
+        Files.createDirectories(ownerFiles(name));
+        for (Path file : List.of(files.resolve("passphrase"), ownerFiles(name).resolve("passphrase"))) {
+            Files.setPosixFilePermissions(
+                    Files.writeString(file, "the passphrase in " + file + "\n"),
+                    PosixFilePermissions.fromString("rw-------"));
+        }
         Files.copy(directory.resolve("net/genesis.json"), files.resolve("genesis.json"));
-        runLines(blocks.get(0), files);
-        return start(name);
+        runLines(block("member new").replaceAll(" --address \\S+", ""), name, Map.of());
+
+        String said = run(
+                "proposal new --admit",
+                present.get(0),
+                Map.of("org-e.json", files.resolve("org-a.json").toString()));
+        assertThat(said)
+                .contains("admit member " + name, "approved: " + present.get(0).name() + "\n", "missing:  validator-2");
+        Map<String, String> id =
+                Map.of("ID", said.lines().findFirst().orElseThrow().substring("proposal ".length()));
+        // A validator that joins meanwhile raises the quorum.
+        for (int at = 1; !said.contains("status:   executed"); at++) {
+            said = run("proposal show", present.get(at), id);
+        }
+
+        Machine newcomer = start(name);
+        long height = height(present.get(0));
+        Await.until(name + " to catch up", this::toString, () -> height(newcomer) > height);
+        assertThat(run("validator join", newcomer, Map.of()))
+                .containsPattern("is active from (epoch \\d+|a later epoch)");
+        return newcomer;
     }
 
-    /** The last two steps: a quorum grants stake, and the newcomer joins. */
-    private void admit(Machine newcomer, List<Machine> present) throws IOException {
-        String account = Rpc.JSON
-                .readTree(succeed("key", "inspect", "--json", "--base-path", data(newcomer.files())))
-                .path("accountPublicKey")
+    /** An owner signs offline, adds the key of a second node, and revokes it. */
+    private void manageKeys(Machine machine) throws InterruptedException {
+        assertThat(run(
+                        "member set-addresses",
+                        machine,
+                        Map.of("/dns4/node.org-a.example/tcp/30333", "/ip4/127.0.0.1/tcp/1")))
+                .contains("final in block");
+        String owner = machine.client()
+                .result("member.get", Map.of("name", machine.name()))
+                .at("/member/owner")
                 .asText();
-        String said = run(1, present.get(0), account);
-        assertThat(said).contains("signed:   " + present.get(0).name() + "\n", "missing:  validator-2");
-        int quorum = (2 * present.size() + 2) / 3;
-        for (Machine machine : present.subList(1, quorum)) {
-            assertThat(said).doesNotContain("granted:");
-            said = run(1, machine, account);
-        }
-        assertThat(said).startsWith("granted: ");
-        assertThat(run(1, present.get(quorum), account))
-                .as("one more has no effect")
-                .startsWith("granted: ");
-        assertThat(run(2, newcomer, account)).containsPattern(newcomer.name() + " is active from epoch \\d+; epoch ");
+        Matcher key = Pattern.compile("add node key (\\p{XDigit}{64})")
+                .matcher(run("key generate", machine, Map.of("OWNERKEY", owner)));
+        assertThat(key.find()).isTrue();
+        assertThat(run("member revoke-key", machine, Map.of("KEY", key.group(1))))
+                .contains("final in block");
     }
 
     /** Replaces the key of a running validator, and returns the new one. */
     private String rotate(Machine machine) {
-        String said = run(4, machine, "");
+        String said = run("key rotate", machine, Map.of());
         Matcher key =
                 Pattern.compile("key ([0-9a-f]{64}) is active from epoch \\d+").matcher(said);
         assertThat(key.find()).as(said).isTrue();
@@ -244,30 +274,48 @@ class MembershipTest {
 
     // ---- commands
 
-    /** Runs a block of the page on a machine. */
-    private String run(int block, Machine machine, String account) {
-        String lines = blocks.get(block)
-                .replace("ACCOUNTKEY", account)
-                .replace("validator-5", machine.name())
-                .replaceAll(
-                        "(?m)^(quorate validator .*)$",
-                        "$1 --rpc " + machine.client().url())
-                .replaceAll(
-                        "(?m)^quorate key rotate$",
-                        "$0 --rpc " + machine.client().url() + " --rpc-token-file "
-                                + machine.files().resolve("data/rpc-token"));
-        return runLines(lines, machine.files());
+    /** The block of the page that begins with this command. */
+    private String block(String command) {
+        return blocks.stream()
+                .filter(block -> block.startsWith("quorate " + command))
+                .findFirst()
+                .orElseThrow();
     }
 
-    private static String runLines(String lines, Path files) {
+    /** Runs a block of the page on a machine, with some of its words replaced. */
+    private String run(String command, Machine machine, Map<String, String> words) {
+        String node = " --rpc " + machine.client().url() + " --rpc-token-file data/rpc-token";
+        String lines = block(command)
+                .replaceAll("(?m)^quorate (?!key generate|member sign|member prove-key).*$", "$0" + node)
+                .replace("member sign", "member sign --yes");
+        return runLines(lines, machine.name(), words);
+    }
+
+    private String runLines(String lines, String member, Map<String, String> words) {
         StringBuilder out = new StringBuilder();
         for (String line : lines.strip().split("\n", -1)) {
             assertThat(line).startsWith("quorate ");
             out.append(succeed(Stream.of(line.substring("quorate ".length()).split(" ", -1))
-                    .map(word -> word.equals("data") || word.equals("passphrase") ? files.resolve(word) + "" : word)
+                    .map(word -> words.getOrDefault(word, localized(word, member)))
                     .toArray(String[]::new)));
         }
         return out.toString();
+    }
+
+    private String localized(String word, String member) {
+        return switch (word) {
+            case "org-a" -> member;
+            case "owner/owner.json" -> ownerFiles(member).resolve("owner.json").toString();
+            case "owner-passphrase" -> ownerFiles(member).resolve("passphrase").toString();
+            default ->
+                word.matches("(second-)?data(/.*)?|passphrase|.*\\.json")
+                        ? directory.resolve("net").resolve(member).resolve(word).toString()
+                        : word;
+        };
+    }
+
+    private Path ownerFiles(String member) {
+        return directory.resolve("net/owners").resolve(member);
     }
 
     private static String succeed(String... words) {

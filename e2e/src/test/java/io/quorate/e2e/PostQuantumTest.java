@@ -110,19 +110,12 @@ class PostQuantumTest {
         assertThat(address).hasSize(2 * PublicKey.ADDRESS_BYTES);
         assertThat(run("register", "own", "--key=" + own.resolve("keystore/instance.json"), "--rpc=" + url, "--json"))
                 .contains(address);
-        assertThat(run(
-                        "validator",
-                        "grant",
-                        "--account=" + address,
-                        "--stake=1",
-                        "--bob",
-                        "--scheme=" + scheme,
-                        "--rpc=" + url))
-                .contains("signed:   bob");
+        assertThat(run("proposal", "new", "--set-stake=alice=1", "--bob", "--scheme=" + scheme, "--rpc=" + url))
+                .contains("approved: bob");
         assertThat(CommandResult.of("validator", "leave", "--bob", "--rpc=" + url)
                         .err())
                 .as("with the Ed25519 key of bob")
-                .contains("NOT_A_VALIDATOR");
+                .contains("no member has the key");
     }
 
     private String verifiedOnABareRuntime(Path receipt, Path genesis) throws Exception {

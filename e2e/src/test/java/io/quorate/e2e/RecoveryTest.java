@@ -28,7 +28,7 @@ class RecoveryTest {
     private static final Pattern FILE =
             Pattern.compile("(.*-)?data(/.*)?|passphrase|ballots|.*\\.(json|snapshot|toml)");
     private static final Pattern CALL =
-            Pattern.compile("(validator|diagnose|kv|register|vote|open|commit|reveal|receipt)\\b.*");
+            Pattern.compile("(validator|status|diagnose|kv|register|vote|open|commit|reveal|receipt)\\b.*");
 
     private static final List<String> PAGES =
             List.of("recovery.md", "lost-disk.md", "lost-key.md", "lost-machines.md", "chain-restart.md");
@@ -37,9 +37,9 @@ class RecoveryTest {
     private enum Step {
         BACK_UP,
         RESTORE,
+        NEW_NODE_KEY,
         NEW_KEY,
-        LEAVE,
-        JOIN,
+        REPLACE_KEY,
         DIAGNOSE,
         EXPORT,
         PLAN,
@@ -109,16 +109,18 @@ class RecoveryTest {
 
         four.kill();
         four.shell("rm data/keystore/validator.json data/keystore/node.json");
+        four.followAsOwner(Step.NEW_NODE_KEY, one);
         four.follow(Step.NEW_KEY);
         awaitBlocks(four);
         Await.until(
                 "the wrong key to be noticed",
                 all::toString,
                 () -> four.run(diagnose).out().contains("docs/lost-key.md"));
-        four.follow(Step.LEAVE);
-        awaitValidators(3);
-        four.follow(Step.JOIN);
-        awaitValidators(4);
+        four.followAsOwner(Step.REPLACE_KEY, one);
+        Await.until(
+                "the new key to be in the set",
+                all::toString,
+                () -> !four.succeed("status").contains("without its key"));
         one.kill();
         awaitBlocks(four); // so the new key signs
 
@@ -179,7 +181,7 @@ class RecoveryTest {
         awaitBlocks(four);
         assertThat(three.succeed("kv get colour")).contains("blue");
         assertThat(four.succeed("kv get colour")).contains("blue");
-        assertThat(four.run("validator join --name back --base-path data --passphrase-file passphrase")
+        assertThat(four.run("validator join --base-path data --passphrase-file passphrase")
                         .err())
                 .contains("no stake");
 
@@ -221,17 +223,6 @@ class RecoveryTest {
         }
     }
 
-    private void awaitValidators(int count) throws InterruptedException {
-        Await.until(
-                count + " validators",
-                all::toString,
-                () -> four.rpc
-                                .result("consensus.validators", Map.of())
-                                .path("validators")
-                                .size()
-                        == count);
-    }
-
     /** One organisation's node, in a directory as {@code quorate testnet} makes it. */
     private final class Machine {
         private final String name;
@@ -257,6 +248,23 @@ class RecoveryTest {
                 } else {
                     shell(line);
                 }
+            }
+        }
+
+        /** Runs a block of the page with this member's owner key, through another member's node. */
+        void followAsOwner(Step step, Machine carrier) throws IOException, InterruptedException {
+            String owner = carrier.rpc
+                    .result("member.get", Map.of("name", name))
+                    .at("/member/owner")
+                    .asText();
+            Path files = directory.resolve("net/owners").resolve(name);
+            String node = " --rpc " + carrier.rpc.url() + " --rpc-token-file " + carrier.file("data/rpc-token");
+            for (String line : lines(step)) {
+                succeed(line.substring("quorate ".length())
+                        .replace("org-d", name)
+                        .replace("OWNERKEY", owner)
+                        .replace("owner/owner.json", files.resolve("owner.json").toString())
+                        .replace("owner-passphrase", files.resolve("passphrase") + node));
             }
         }
 

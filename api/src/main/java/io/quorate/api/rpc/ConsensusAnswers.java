@@ -13,7 +13,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
@@ -154,36 +153,6 @@ public final class ConsensusAnswers {
 
             @Doc("the evidence, which can be verified offline, if requested and its block is stored")
             Optional<Bytes> bytes) {}
-
-    public record GrantState(
-            @Doc("the account that gets the stake") PublicKey account,
-            @Doc("the additional stake") VotingPower amount,
-
-            @Doc("whether a quorum has signed, so that the account has the stake")
-            boolean executed,
-
-            @Doc("power of the validators that have signed, before the execution")
-            VotingPower power,
-
-            @Doc("voting power required for a quorum") VotingPower quorumPower,
-
-            @Doc("validators that have signed; empty after the execution")
-            List<Voter> signed,
-
-            @Doc("validators that have not signed; empty after the execution")
-            List<Voter> missing,
-
-            @Doc(AsOf.DOC) AsOf asOf) {}
-
-    public record Voter(
-            @Doc("its name, if it has one") Optional<String> name,
-            @Doc("its account key") PublicKey account,
-            @Doc("its voting power") VotingPower power) {
-        public static Voter of(Validator validator, ValidatorAccount account) {
-            return new Voter(
-                    Optional.of(account.name()).filter(name -> !name.isEmpty()), account.account(), validator.power());
-        }
-    }
 
     public record Quorums(
             @Doc("number of nodes, n") long activeNodes,

@@ -20,6 +20,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
@@ -120,8 +121,8 @@ public final class Governance {
     }
 
     /** Requires that an expiry, in milliseconds, has not passed and is not too far ahead. */
-    static void requireAlive(StakingContext context, long expiry, FailureReason expired) {
-        long now = context.block().time().millis();
+    static void requireAlive(BlockTime time, long expiry, FailureReason expired) {
+        long now = time.millis();
         if (expiry < now) {
             throw expired.reject();
         }

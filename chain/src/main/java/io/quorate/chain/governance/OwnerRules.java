@@ -31,19 +31,10 @@ record OwnerRules(StakingContext context, ModuleChecks modules, OwnerRequest req
     }
 
     private void authenticate(SignedOwnerRequest signed) {
-        if (!request.getChainId().equals(Proposals.bytes(context.rules().chain().hash()))) {
-            throw GovernanceFailures.WRONG_CHAIN.reject();
-        }
-        Member member = context.members().require(request.getMember());
-        Governance.requireAlive(context, request.getExpiry(), GovernanceFailures.REQUEST_EXPIRED);
-        if (request.getSequence() != member.getSequence() + 1) {
-            throw GovernanceFailures.WRONG_SEQUENCE.reject(request.getSequence(), member.getSequence() + 1);
-        }
+        Member member = OwnerAuthentication.requireNext(
+                context.rules().chain(), context.members(), context.block().time(), request);
         context.chargeSignatures(2); // the key and its signature
-        if (!OwnerRequests.isSigned(signed, context.rules().schemes())
-                || !Members.key(signed.getOwnerKey()).address().equals(Members.key(member.getOwner()))) {
-            throw GovernanceFailures.NOT_THE_OWNER.reject(member.getName());
-        }
+        OwnerAuthentication.requireSigned(member, signed, context.rules().schemes());
     }
 
     private void apply(Member member, OwnerAction action, GovernanceProto.Result.Builder result) {

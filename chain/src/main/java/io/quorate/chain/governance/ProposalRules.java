@@ -34,7 +34,7 @@ final class ProposalRules {
     }
 
     Tally approve(Member member, Proposal proposal) {
-        Governance.requireAlive(context, proposal.getExpiry(), GovernanceFailures.PROPOSAL_EXPIRED);
+        Governance.requireAlive(context.block().time(), proposal.getExpiry(), GovernanceFailures.PROPOSAL_EXPIRED);
         Hash id = Proposals.id(proposal);
         ProposalState before = proposals.find(id).orElseGet(() -> open(id, proposal, member));
         if (before.getStatus() != Status.OPEN) {

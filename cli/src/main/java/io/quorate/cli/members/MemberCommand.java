@@ -1,21 +1,50 @@
 package io.quorate.cli.members;
 
+import io.quorate.api.rpc.MemberAnswers.MemberLine;
+import io.quorate.api.rpc.MemberAnswers.MemberList;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.proto.GovernanceProto.AddKey;
+import io.quorate.chain.proto.GovernanceProto.NewOwner;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.RevokeKey;
+import io.quorate.chain.proto.GovernanceProto.SetAddresses;
+import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.cli.options.KeyProofFile;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.p2p.identity.Multiaddr;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code quorate member}: the commands about members and their keys. */
+/** {@code quorate member}: shows members, and makes the requests of an owner about its own member. */
 @Command(
         name = "member",
-        header = "Write a member file.",
+        header = "Write a member file, show members, and manage the keys of your own.",
         synopsisSubcommandLabel = "COMMAND",
+        description =
+                "%nA change is a request that the member's owner key signs: at once with --owner-key, or offline with --out, sign and submit.%n",
         footer = {
             "",
-            "Example:",
-            "  quorate member new --name acme --owner-key owner/owner.json --base-path data --out acme.json"
+            "Examples:",
+            "  quorate member list",
+            "  quorate member revoke-key KEY --owner-key owner.json",
+            "  quorate member revoke-key KEY --member acme --out request.json",
+            "  quorate member sign request.json --owner-key owner.json --out signed.json",
+            "  quorate member submit signed.json"
         })
 public final class MemberCommand {
+    private static final String PROOF_HELP = "A file from quorate member prove-key.";
+
     private final Terminal terminal;
 
     public MemberCommand(Terminal terminal) {
@@ -25,6 +54,157 @@ public final class MemberCommand {
     /** The command with all its subcommands. */
     public CommandSpec specification() {
         return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("new", new CommandLine(new NewMemberCommand(terminal)));
+                .addSubcommand("new", new CommandLine(new NewMemberCommand(terminal)))
+                .addSubcommand("show", new CommandLine(new ShowMemberCommand(terminal)))
+                .addSubcommand("prove-key", new CommandLine(new ProveKeyCommand(terminal)))
+                .addSubcommand("sign", new CommandLine(new SignCommand(terminal)));
+    }
+
+    @Command(
+            name = "list",
+            header = "List the members.",
+            footer = {"", "Example:", "  quorate member list"})
+    int list(@Mixin ClientOptions node, @Mixin ConsistencyOptions consistency) throws InterruptedException {
+        MemberList all = consistency.forRead(node.client()).call("member.list", MemberList.class);
+        ConsistencyOptions.warnIfStale(all.asOf(), terminal);
+        if (!node.printed(all, terminal)) {
+            terminal.show(line("name", "status", "validator", "stake", "power", "owner key"));
+            for (MemberLine member : all.members()) {
+                terminal.show(line(
+                        member.name(),
+                        member.status(),
+                        member.validator().orElse("-"),
+                        member.stake(),
+                        member.power(),
+                        member.owner()));
+            }
+        }
+        return 0;
+    }
+
+    private static String line(Object... parts) {
+        return String.format(Locale.ROOT, "%-16s %-9s %-16s %10s %10s  %s", parts);
+    }
+
+    @Command(
+            name = "add-key",
+            header = "Add operator or node keys.",
+            footer = {"", "Example:", "  quorate member add-key proof.json --owner-key owner.json"})
+    int addKey(
+            @Parameters(paramLabel = "PROOF", arity = "1..*", description = PROOF_HELP) List<Path> files,
+            @Mixin OwnerOptions owner)
+            throws InterruptedException {
+        List<KeyProofFile> proofs = files.stream()
+                .map(file -> KeyProofFile.read(file, Role.OPERATOR, Role.NODE))
+                .toList();
+        return owner.request(
+                terminal,
+                member -> proofs.stream()
+                        .map(proof -> AddKey.newBuilder()
+                                .setRole(proof.provenRole())
+                                .setKey(proof.messageFor(member.name(), member.owner())))
+                        .map(add -> OwnerAction.newBuilder().setAddKey(add).build())
+                        .toList());
+    }
+
+    @Command(
+            name = "revoke-key",
+            header = "Revoke operator, node or instance keys, for ever.",
+            footer = {"", "Example:", "  quorate member revoke-key KEY --owner-key owner.json"})
+    int revokeKey(
+            @Parameters(paramLabel = "KEY", arity = "1..*", description = "A key, as quorate member show prints it.")
+                    List<String> keys,
+            @Mixin OwnerOptions owner)
+            throws InterruptedException {
+        List<OwnerAction> actions = keys.stream()
+                .map(hex -> OperatorException.check(hex + " is not a key: ", () -> PublicKey.fromHex(hex)))
+                .map(key -> OwnerAction.newBuilder()
+                        .setRevokeKey(RevokeKey.newBuilder().setAddress(Members.bytes(key.address())))
+                        .build())
+                .toList();
+        return owner.request(terminal, member -> actions);
+    }
+
+    @Command(
+            name = "replace-owner",
+            header = "Replace the owner key, signed by the old one.",
+            description =
+                    "%nApprovals of open proposals by the old key no longer count. If that key is lost, see quorate proposal new.%n",
+            footer = {"", "Example:", "  quorate member replace-owner proof.json --owner-key owner.json"})
+    int replaceOwner(
+            @Parameters(paramLabel = "PROOF", description = PROOF_HELP) Path file,
+            @Option(names = "--revoke-keys", description = "Also revoke all operator, node and instance keys.")
+                    boolean revokeKeys,
+            @Mixin OwnerOptions owner)
+            throws InterruptedException {
+        KeyProofFile proof = KeyProofFile.read(file, Role.OWNER);
+        return owner.request(
+                terminal,
+                member -> List.of(OwnerAction.newBuilder()
+                        .setReplaceOwner(NewOwner.newBuilder()
+                                .setKey(proof.messageFor(member.name(), member.owner()))
+                                .setRevokeOtherKeys(revokeKeys))
+                        .build()));
+    }
+
+    @Command(
+            name = "replace-consensus-key",
+            header = "Replace a lost or stolen consensus key, from the next epoch on.",
+            footer = {"", "Example:", "  quorate member replace-consensus-key proof.json --owner-key owner.json"})
+    int replaceConsensusKey(
+            @Parameters(paramLabel = "PROOF", description = PROOF_HELP) Path file, @Mixin OwnerOptions owner)
+            throws InterruptedException {
+        KeyProofFile proof = KeyProofFile.read(file, Role.CONSENSUS);
+        return owner.request(
+                terminal,
+                member -> List.of(OwnerAction.newBuilder()
+                        .setReplaceConsensusKey(proof.messageFor(member.name(), member.owner()))
+                        .build()));
+    }
+
+    @Command(
+            name = "set-addresses",
+            header = "Replace the addresses at which the other members dial this member's nodes.",
+            footer = {
+                "",
+                "Example:",
+                "  quorate member set-addresses /dns4/node.acme.example/tcp/30333 --owner-key owner.json"
+            })
+    int setAddresses(
+            @Parameters(paramLabel = "ADDRESS", arity = "1..*", description = "A multiaddr.") List<String> addresses,
+            @Mixin OwnerOptions owner)
+            throws InterruptedException {
+        for (String address : addresses) {
+            var unused = OperatorException.check(address + ": ", () -> Multiaddr.parse(address));
+        }
+        return owner.request(
+                terminal,
+                member -> List.of(OwnerAction.newBuilder()
+                        .setSetAddresses(SetAddresses.newBuilder().addAllAddresses(addresses))
+                        .build()));
+    }
+
+    @Command(
+            name = "leave",
+            header = "Take the member's validator out of the set. It returns only by a proposal.",
+            description = "%nThe member keeps its keys and its namespace.%n",
+            footer = {"", "Example:", "  quorate member leave --owner-key owner.json"})
+    int leave(@Mixin OwnerOptions owner) throws InterruptedException {
+        return owner.leave(terminal);
+    }
+
+    @Command(
+            name = "submit",
+            header = "Submit a signed owner request, through the node of any member.",
+            footer = {"", "Example:", "  quorate member submit signed.json"})
+    int submit(
+            @Parameters(paramLabel = "FILE", description = "A file from quorate member sign.") Path file,
+            @Mixin ClientOptions node)
+            throws InterruptedException {
+        RequestFile request = RequestFile.read(file);
+        if (!request.isSigned()) {
+            throw OperatorException.usage(file + " is not signed: see quorate member sign");
+        }
+        return new RequestSubmission(new GovernanceClient(node.client()), node, terminal).submit(request);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.cli.options;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.LoadedChain;
@@ -110,14 +111,19 @@ public final class NewModuleOptions {
         if (text == null) {
             return spec;
         }
+        return new ModuleSpec(spec.name(), spec.version(), settings(schema, text), spec.jar());
+    }
+
+    /** Encodes the value of {@code --module-settings}: JSON, or {@code @FILE}. */
+    public static ByteString settings(ModuleSchema<?, ?, ?, ?> schema, String text) {
         byte[] json = text.startsWith("@")
                 ? FileErrors.explain(
                         "cannot read " + text.substring(1),
                         () -> SmallFile.read(Path.of(text.substring(1)), MAX_SETTINGS_BYTES))
                 : text.getBytes(StandardCharsets.UTF_8);
         Message parsed = OperatorException.check(
-                "--module-settings " + spec.name() + ": ", () -> ProtoJson.parseSettings(schema, Json.read(json)));
-        return new ModuleSpec(spec.name(), spec.version(), Encoding.embed(parsed), spec.jar());
+                "--module-settings " + schema.name() + ": ", () -> ProtoJson.parseSettings(schema, Json.read(json)));
+        return Encoding.embed(parsed);
     }
 
     /** The options as they were given, but without white space in JSON, so that a command line can be split at spaces. */

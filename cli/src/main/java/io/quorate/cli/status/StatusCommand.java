@@ -1,11 +1,12 @@
 package io.quorate.cli.status;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.GovernanceAnswers.Upgrades;
 import io.quorate.api.rpc.LedgerAnswers.State;
-import io.quorate.api.rpc.LedgerAnswers.Totals;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
@@ -41,7 +42,9 @@ public final class StatusCommand implements Callable<Integer> {
                 client.call("consensus.health", Health.class),
                 client.call("consensus.validators", Validators.class),
                 client.call("net.peers", Peers.class),
-                summary(client));
+                read(client, "system.get_state", Json.object().put("limit", 5), State.class)
+                        .flatMap(State::summary),
+                read(client, "chain.upgrade", Json.object(), Upgrades.class).flatMap(Upgrades::upgrade));
         if (!node.printed(all, terminal)) {
             new StatusText(client.shown(), all).lines().forEach(terminal::show);
         }
@@ -49,11 +52,10 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /** Empty if the node cannot read its state, as when its disk hangs. The rest of the status is needed most then. */
-    private static Optional<Totals> summary(RpcClient client) throws InterruptedException {
+    private static <T extends Record> Optional<T> read(
+            RpcClient client, String method, ObjectNode parameters, Class<T> type) throws InterruptedException {
         try {
-            return client.with(Consistency.STALE)
-                    .tryCall("system.get_state", Json.object().put("limit", 5), State.class)
-                    .summary();
+            return Optional.of(client.with(Consistency.STALE).tryCall(method, parameters, type));
         } catch (RpcErrorException e) {
             return Optional.empty();
         } catch (IOException e) {

@@ -1,11 +1,13 @@
 package io.quorate.cli.status;
 
+import io.quorate.api.governance.UpgradeText;
 import io.quorate.api.json.Doc;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.api.rpc.LedgerAnswers.Totals;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
@@ -32,7 +34,9 @@ record StatusText(String url, Answers all) {
             @Doc("of consensus.health") Health health,
             @Doc("of consensus.validators") Validators validators,
             @Doc("of net.peers") Peers network,
-            @Doc("if the state can be read") Optional<Totals> summary) {}
+            @Doc("if the state can be read") Optional<Totals> summary,
+
+            @Doc("of chain.upgrade, if one is scheduled") Optional<Upgrade> upgrade) {}
 
     List<String> lines() {
         ConsensusReport state = all.consensus();
@@ -59,6 +63,7 @@ record StatusText(String url, Answers all) {
                         + summary.decisions()
                         + " decisions decided, " + summary.keys() + " keys")
                 .orElse("ledger      unavailable: see quorate diagnose"));
+        all.upgrade().ifPresent(upgrade -> addUpgrade(upgrade, lines));
         addValidators(lines);
         addPeers(lines);
         return lines;
@@ -94,6 +99,12 @@ record StatusText(String url, Answers all) {
     /** Whether a peer's connection is most likely broken, though it is not closed yet. */
     static boolean isSilent(Peer peer) {
         return peer.silentMillis() >= SILENT_MILLIS;
+    }
+
+    private static void addUpgrade(Upgrade upgrade, List<String> lines) {
+        lines.add("upgrade     " + UpgradeText.plan(upgrade));
+        lines.add("            " + UpgradeText.readiness(upgrade));
+        upgrade.lacks().ifPresent(lacks -> lines.add("            this node is not ready: " + lacks));
     }
 
     private void addValidators(List<String> lines) {

@@ -207,8 +207,8 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
                 result = ((Receipt.Execution) proven.claim()).result();
             }
             if (result instanceof TransactionResult.Failed failed) {
-                throw OperatorException.failure(failed.code() + ": " + schemas.message(failed)
-                        + advice(failed.code(), account.publicKey(), List.of(operations)));
+                throw OperatorException.failure(
+                        failed.code() + ": " + schemas.message(failed) + advice(failed.code(), List.of(operations)));
             }
             return new Done(transaction.id(), height, (TransactionResult.Ok) result);
         });
@@ -263,14 +263,10 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     }
 
     /** A hint for a failure, since a module's error messages do not mention commands. */
-    static String advice(String code, PublicKey sender, List<Operation> operations) {
-        boolean needsGrant = code.equals(StakingFailures.NOT_A_VALIDATOR.code())
+    static String advice(String code, List<Operation> operations) {
+        boolean needsStake = code.equals(StakingFailures.NOT_A_VALIDATOR.code())
                 && operations.stream().allMatch(StakingOperation.Join.class::isInstance);
-        return needsGrant
-                ? "; join once a quorum of the validators has signed its grant. List the signatures with:"
-                        + " quorate validator grant --account "
-                        + sender.address().toHex() + " --stake N"
-                : "";
+        return needsStake ? "; join once a proposal has given the member stake: see quorate proposal list" : "";
     }
 
     public record Submitted(

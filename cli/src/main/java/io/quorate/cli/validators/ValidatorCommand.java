@@ -7,10 +7,14 @@ import io.quorate.api.rpc.ConsensusAnswers.OtherAccount;
 import io.quorate.api.rpc.ConsensusAnswers.Stake;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.MemberAnswers.MemberDetails;
+import io.quorate.api.rpc.MemberAnswers.MemberLine;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.cli.members.GovernanceClient;
+import io.quorate.cli.members.OwnerOptions;
 import io.quorate.cli.options.AccountOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.rpc.ClientOptions;
@@ -33,15 +37,15 @@ import picocli.CommandLine.Option;
 /** {@code quorate validator}: shows the validators, and submits an operator's requests to join, leave or unjail. */
 @Command(
         name = "validator",
-        header = "Manage the validator set: status, grant, join, leave and unjail.",
+        header = "Manage the validator set: status, join, leave and unjail.",
         synopsisSubcommandLabel = "COMMAND",
-        description = "%nChanges take effect at the end of an epoch. Requests are signed by the node's account.%n",
+        description =
+                "%nChanges take effect at the end of an epoch. The node's operator key signs join and unjail, the member's owner key signs leave. Stake comes from quorate proposal.%n",
         footer = {
             "",
             "Examples:",
             "  quorate validator status",
-            "  quorate validator grant --account ACCOUNTKEY --stake 100 --base-path /var/lib/quorate",
-            "  quorate validator join --name frankfurt-1 --base-path /var/lib/quorate",
+            "  quorate validator join --base-path /var/lib/quorate",
             "  quorate validator unjail --base-path /var/lib/quorate"
         })
 public final class ValidatorCommand {
@@ -101,37 +105,54 @@ public final class ValidatorCommand {
 
     @Command(
             name = "join",
-            header = "Request to join the validator set with the account's stake.",
-            footer = {"", "Example:", "  quorate validator join --name frankfurt-1 --base-path /var/lib/quorate"})
+            header = "Request to join the validator set with the member's stake.",
+            footer = {"", "Example:", "  quorate validator join --base-path /var/lib/quorate"})
     int join(
             @Mixin ClientOptions node,
             @Mixin AccountOptions keys,
             @Mixin SchemeOption scheme,
             @Option(
                             names = "--name",
-                            required = true,
                             paramLabel = "NAME",
-                            description = "The validator's name: 1 to 64 of A-Z a-z 0-9 . _ -")
-                    String name)
+                            description =
+                                    "The validator's name, on an open development chain. Default: that of the member.")
+                    Optional<String> name)
             throws InterruptedException {
-        AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
+        AccountClient operator = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
+        Optional<MemberLine> member = memberOf(operator);
+        String shown = name.or(() -> member.map(MemberLine::name))
+                .orElseThrow(
+                        () -> OperatorException.failure(
+                                "the operator key "
+                                        + operator.account().publicKey().address()
+                                        + " is not an active key of a member: see quorate member list. On an open development chain, pass --name"));
+        PublicKey account = accountOf(operator, member);
         Signer votes = keys.validator(terminal, scheme.scheme());
         PublicKey key = votes.publicKey();
-        byte[] statement = KeyProofs.join(account.chain(), account.account().publicKey(), key);
+        byte[] statement = KeyProofs.join(operator.chain(), account, key);
         Operation join = OperatorException.check(
-                "--name " + name + ": ", () -> new StakingOperation.Join(name, key, votes.sign(statement)));
-        return printPending(node, account, join, name + " is active");
+                "--name " + shown + ": ", () -> new StakingOperation.Join(shown, key, votes.sign(statement)));
+        return printPending(node, operator, account, join, "the validator is active");
+    }
+
+    private static Optional<MemberLine> memberOf(AccountClient operator) throws InterruptedException {
+        return new GovernanceClient(operator.client())
+                .findMember(operator.account().publicKey())
+                .map(MemberDetails::member);
+    }
+
+    /** An operator key acts for its member's account, and a guest's key for its own. */
+    private static PublicKey accountOf(AccountClient operator, Optional<MemberLine> member) {
+        return member.map(MemberLine::account)
+                .orElse(operator.account().publicKey().address());
     }
 
     @Command(
             name = "leave",
-            header = "Request to leave the validator set. Keep the node running until the next epoch is"
-                    + " finalizing blocks.",
-            footer = {"", "Example:", "  quorate validator leave --base-path /var/lib/quorate"})
-    int leave(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
-            throws InterruptedException {
-        AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
-        return printPending(node, account, new StakingOperation.Leave(), "the validator is out of the set");
+            header = "Request to leave the validator set. The same as quorate member leave.",
+            footer = {"", "Example:", "  quorate validator leave --owner-key owner.json"})
+    int leave(@Mixin OwnerOptions owner) throws InterruptedException {
+        return owner.leave(terminal);
     }
 
     @Command(
@@ -141,16 +162,22 @@ public final class ValidatorCommand {
     int unjail(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
             throws InterruptedException {
         AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
-        return printPending(node, account, new StakingOperation.Unjail(), "the validator is active again");
+        return printPending(
+                node,
+                account,
+                accountOf(account, memberOf(account)),
+                new StakingOperation.Unjail(),
+                "the validator is active again");
     }
 
     /** Submits a request that takes effect at the end of an epoch, and says which. */
-    private int printPending(ClientOptions node, AccountClient account, Operation request, String what)
+    private int printPending(
+            ClientOptions node, AccountClient account, PublicKey stakeAccount, Operation request, String what)
             throws InterruptedException {
         AccountClient.Submitted done = account.submit(request);
         ObjectNode answer = Json.of(done);
         Validators set = account.client().call("consensus.validators", Validators.class);
-        Optional<PublicKey> key = Optional.of(account.account().publicKey().address());
+        Optional<PublicKey> key = Optional.of(stakeAccount);
         // If the epoch has ended in the meantime, the change has begun.
         Optional<Epoch> epoch = Stream.concat(
                         set.validators().stream().map(ValidatorLine::stake),

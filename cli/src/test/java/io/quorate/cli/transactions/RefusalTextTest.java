@@ -12,14 +12,13 @@ import org.junit.jupiter.api.Test;
 
 class RefusalTextTest {
     @Test
-    void aJoinWithoutStakeIsToldAboutItsGrant() {
+    void aJoinWithoutStakeIsToldAboutProposals() {
         PublicKey key = DevelopmentKeys.EVE.validator().publicKey();
         List<Operation> join = List.of(new StakingOperation.Join("eve", key, Signature.of(new byte[64])));
 
-        assertThat(AccountClient.advice("NOT_A_VALIDATOR", key, join))
-                .contains("quorate validator grant --account " + key.toHex());
-        assertThat(AccountClient.advice("ALREADY_A_VALIDATOR", key, join)).isEmpty();
-        assertThat(AccountClient.advice("NOT_A_VALIDATOR", key, List.of(new StakingOperation.Leave())))
+        assertThat(AccountClient.advice("NOT_A_VALIDATOR", join)).contains("quorate proposal list");
+        assertThat(AccountClient.advice("ALREADY_A_VALIDATOR", join)).isEmpty();
+        assertThat(AccountClient.advice("NOT_A_VALIDATOR", List.of(new StakingOperation.Leave())))
                 .isEmpty();
     }
 }

@@ -38,6 +38,7 @@ public final class Dashboard {
             Map.entry("/dashboard/history.js", new File("history.js", SCRIPT)),
             Map.entry("/dashboard/charts.js", new File("charts.js", SCRIPT)),
             Map.entry("/dashboard/tables.js", new File("tables.js", SCRIPT)),
+            Map.entry("/dashboard/governance.js", new File("governance.js", SCRIPT)),
             Map.entry("/dashboard/dom.js", new File("dom.js", SCRIPT)),
             Map.entry("/dashboard/format.js", new File("format.js", SCRIPT)),
             Map.entry("/dashboard/verdict.js", new File("verdict.js", SCRIPT)));

@@ -218,7 +218,7 @@ public final class LogObserver implements Observer {
                 kept(block, event.fields());
             } else if (event.name().equals(EpochEnd.EPOCH_ENDED)) {
                 epochEnded(block, event.fields(), events);
-            } else {
+            } else if (!GovernanceLog.write(block.height(), event)) {
                 LOG.debug("{} {}", event.name(), event.fields());
             }
         }

@@ -16,6 +16,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
@@ -29,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
@@ -124,6 +126,13 @@ public final class NodeMetrics implements AutoCloseable {
     private final MultiGauge validatorClocks = MultiGauge.builder("validator.clock.offset")
             .description("How far a validator's clock is ahead of most validators', by the blocks that it proposes")
             .baseUnit("seconds")
+            .register(registry);
+    private final MultiGauge upgradeTime = MultiGauge.builder("upgrade.time")
+            .description("Unix time after which the scheduled upgrade may begin")
+            .baseUnit("seconds")
+            .register(registry);
+    private final MultiGauge upgradeReady = MultiGauge.builder("upgrade.ready")
+            .description("1 if a member with voting power is ready for the scheduled upgrade, else 0")
             .register(registry);
     private volatile double clockOffsetSeconds;
 
@@ -327,6 +336,23 @@ public final class NodeMetrics implements AutoCloseable {
     /** For how long each validator has not voted while others did, by name. */
     public void silence(Map<String, Duration> times) {
         replace(silence, rows(times));
+    }
+
+    /** The scheduled upgrade. Without one, its metrics have no series. */
+    public void upgrade(Optional<Upgrade> scheduled) {
+        List<MultiGauge.Row<?>> time = new ArrayList<>();
+        List<MultiGauge.Row<?>> ready = new ArrayList<>();
+        scheduled.ifPresent(upgrade -> {
+            time.add(MultiGauge.Row.of(Tags.of("name", upgrade.name()), upgrade.timeMillis() / 1e3));
+            upgrade.ready()
+                    .missing()
+                    .forEach(voter -> ready.add(MultiGauge.Row.of(Tags.of("member", voter.member()), 0)));
+            upgrade.ready()
+                    .given()
+                    .forEach(voter -> ready.add(MultiGauge.Row.of(Tags.of("member", voter.member()), 1)));
+        });
+        replace(upgradeTime, time);
+        replace(upgradeReady, ready.subList(0, Math.min(ready.size(), LABEL_CAP)));
     }
 
     private static List<MultiGauge.Row<?>> rows(Map<String, Duration> byValidator) {

@@ -1,6 +1,7 @@
 package io.quorate.node.runtime;
 
 import io.quorate.api.module.LoadedChain;
+import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
@@ -17,6 +18,7 @@ import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentObserver;
 import io.quorate.node.health.UnknownOwner;
+import io.quorate.node.health.UpgradeStatus;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.limits.DiskReserve;
@@ -29,6 +31,7 @@ import io.quorate.node.log.LogObserver;
 import io.quorate.node.log.ModuleErrorLog;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.log.StartupLog;
+import io.quorate.node.log.UpgradeLog;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.clients.BacklogLimit;
@@ -111,6 +114,7 @@ final class Wiring {
     private final PeerLog peerLog = new PeerLog(System::nanoTime);
     private final VerifierPool verifierPool;
     private final HealthLog healthLog = new HealthLog(System::nanoTime);
+    private final UpgradeLog upgradeLog = new UpgradeLog();
     private final ValidatorLag lag;
     private final TimerThread events;
 
@@ -191,9 +195,7 @@ final class Wiring {
         this.health = new HealthMonitor(
                 activity,
                 keys.validator(),
-                () -> new ChainQueries(store.state())
-                        .validator(keys.account().publicKey().address())
-                        .flatMap(ValidatorAccount::keys),
+                this::ownValidatorKeys,
                 () -> UnknownOwner.find(
                         store.state(),
                         keys.validator().held().stream().map(Signer::publicKey).toList(),
@@ -295,6 +297,7 @@ final class Wiring {
 
     private void schedule(Resources resources) {
         events.every(CHECK_INTERVAL, this::report);
+        events.every(CHECK_INTERVAL, this::reportUpgrade);
         events.every(CHECK_INTERVAL, peerLog::summarize);
         events.every(CHECK_INTERVAL, diskReserve::check);
         events.every(CHECK_INTERVAL, () -> maintenance.startDue(retentionDemand()));
@@ -320,6 +323,18 @@ final class Wiring {
 
     private Duration blockInterval() {
         return published.snapshot().rules().parameters().blockInterval();
+    }
+
+    private Optional<ValidatorAccount.Keys> ownValidatorKeys() {
+        ChainQueries queries = new ChainQueries(store.state());
+        return queries.validator(queries.accountOf(keys.account().publicKey())).flatMap(ValidatorAccount::keys);
+    }
+
+    private void reportUpgrade() {
+        Optional<Upgrade> upgrade = UpgradeStatus.of(
+                chain, store.state(), published.snapshot().epoch().set());
+        upgradeLog.report(upgrade);
+        instruments.metrics().upgrade(upgrade);
     }
 
     private void report() {

@@ -4,12 +4,14 @@ import { drawVotes, LatencyPlot, RatePlot } from './charts.js';
 import { Connection } from './connection.js';
 import { byId, each, html, mark, setText } from './dom.js';
 import { ago, bytes, count, label, millis, percent, short, whole } from './format.js';
+import { showHaltHeight, showMembers, showProposals, showUpgrade } from './governance.js';
 import { History } from './history.js';
 import { showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
 import { summarizeHealth } from './verdict.js';
 
 const TOKEN = 'quorate.token';
 const DECISIONS = 12;
+const PROPOSALS = 12;
 const ROUNDS = 4;
 const SLOW_MILLIS = 5_000;
 
@@ -166,6 +168,7 @@ const status = every(1000, async () => {
   set = validators;
   peers = connected.peers;
   showHealth(health);
+  showHaltHeight(health);
   showPeers(peers);
   const byKey = new Map(peers.filter((peer) => peer.validatorKey).map((peer) => [peer.validatorKey, peer]));
   showValidators(set, { self: state?.self, round: shown?.epoch === set.epoch ? shown : undefined, peers: byKey });
@@ -174,6 +177,13 @@ const status = every(1000, async () => {
 
 const evidence = every(5000, async () => {
   showEvidence(await connection.call('consensus.evidence', { limit: 20 }), history.now());
+});
+
+every(SLOW_MILLIS, async () => {
+  const stale = { consistency: 'stale' };
+  showMembers(await connection.call('member.list', stale));
+  showProposals(await connection.call('proposal.list', { limit: PROPOSALS, ...stale }));
+  showUpgrade(await connection.call('chain.upgrade', stale));
 });
 
 every(500, async () => {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.GovernanceProto.Action;
+import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Sha256;
@@ -142,6 +144,7 @@ class GoldenAnswersTest {
         decisions();
         transactionsAndValues();
         chain();
+        governance();
         consensus();
         operator();
         String now = transcript.toString();
@@ -225,7 +228,6 @@ class GoldenAnswersTest {
         call("consensus.evidence", "[]");
         call("consensus.state", "[]");
         call("consensus.validators", "[]");
-        call("consensus.grant", "['" + "00".repeat(16) + "']");
         call("consensus.recent", "[]");
         call("consensus.certificates", "[]");
         call("consensus.quorum", "[]");
@@ -235,6 +237,23 @@ class GoldenAnswersTest {
         rpc.node.startCatchUp(1_000);
         call("consensus.health", "[]");
         call("consensus.state", "[]");
+    }
+
+    private void governance() {
+        TestOwners owners = new TestOwners(rpc.node);
+        Action.Builder upgrade = Action.newBuilder();
+        upgrade.getScheduleUpgradeBuilder().setName("two").setProtocolVersion(2);
+        Proposal proposal = owners.proposal(TestOwners.setStake("alice", 5), upgrade.build());
+        String id = textOf("member.submit", owners.approval(DevelopmentKeys.ALICE, 1, proposal), "/proposal");
+        call("proposal.get", "['" + id + "']");
+        call("member.submit", owners.approval(DevelopmentKeys.CHARLIE, 2, proposal));
+        call("member.submit", owners.approval(DevelopmentKeys.CHARLIE, 1, proposal));
+        call("proposal.list", "[]");
+        call("member.list", "[]");
+        call("member.get", "['alice']");
+        call("member.get", "['nobody']");
+        call("chain.parameters", "[]");
+        call("chain.upgrade", "[]");
     }
 
     private void operator() {

@@ -11,11 +11,13 @@ import org.slf4j.LoggerFactory;
 /** Captures log lines at WARN and above while it is open, and keeps all lines of the logger off the console. */
 public final class LogCapture implements AutoCloseable {
     private final Logger logger;
+    private final Level least;
+    private final Level before;
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
-            if (event.getLevel().isGreaterOrEqual(Level.WARN)) {
+            if (event.getLevel().isGreaterOrEqual(least)) {
                 lines.add(event.getFormattedMessage());
             }
         }
@@ -23,7 +25,17 @@ public final class LogCapture implements AutoCloseable {
 
     /** Captures the lines of a logger and its children. */
     public LogCapture(String name) {
+        this(name, Level.WARN);
+    }
+
+    /** Like {@link #LogCapture(String)}, from another level on. */
+    public LogCapture(String name, Level least) {
+        this.least = least;
         logger = (Logger) LoggerFactory.getLogger(name);
+        before = logger.getLevel();
+        if (!logger.isEnabledFor(least)) {
+            logger.setLevel(least);
+        }
         logger.setAdditive(false);
         appender.setContext(logger.getLoggerContext());
         appender.start();
@@ -39,5 +51,6 @@ public final class LogCapture implements AutoCloseable {
     public void close() {
         logger.detachAppender(appender);
         logger.setAdditive(true);
+        logger.setLevel(before);
     }
 }

@@ -3,7 +3,9 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
@@ -709,8 +711,16 @@ class RpcMethodsTest {
         String voted = rpc.result("system.quorum.vote", "['a', 'd', 'v', 1]")
                 .get("txId")
                 .textValue();
-
+        TestOwners owners = new TestOwners(rpc.node);
+        Proposal proposal = owners.proposal(TestOwners.setStake("alice", 5));
         List<List<String>> calls = List.of(
+                List.of("member.submit", owners.approval(DevelopmentKeys.ALICE, 1, proposal)),
+                List.of("member.list", "[]"),
+                List.of("member.get", "['alice']"),
+                List.of("proposal.list", "[]"),
+                List.of("proposal.get", "['" + Proposals.id(proposal) + "']"),
+                List.of("chain.parameters", "[]"),
+                List.of("chain.upgrade", "[]"),
                 List.of("system.register", "['a']"),
                 List.of("system.register", "['b']"),
                 List.of("system.quorum.vote", "['a', 'e', 'v', 2]"),

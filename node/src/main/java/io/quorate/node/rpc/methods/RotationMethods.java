@@ -9,6 +9,7 @@ import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingFailures;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -36,10 +37,13 @@ final class RotationMethods {
     @Doc("Rotates this validator's consensus key, effective from the next epoch. The node generates and"
             + " stores the new key.")
     CompletableFuture<RpcAnswer<Rotated>> rotateKey() throws RpcException {
-        ValidatorAccount.Keys keys = new ChainQueries(node.blocks().state())
-                .validator(account.publicKey().address())
+        ChainQueries queries = new ChainQueries(node.blocks().state());
+        PublicKey stakeAccount = queries.accountOf(account.publicKey());
+        ValidatorAccount.Keys keys = queries.validator(stakeAccount)
                 .flatMap(ValidatorAccount::keys)
-                .orElseThrow(() -> refused(StakingFailures.NOT_A_VALIDATOR, "this node's account is not a validator"));
+                .orElseThrow(() -> refused(
+                        StakingFailures.NOT_A_VALIDATOR,
+                        "this node's operator key belongs to no member with a validator"));
         if (keys.next().isPresent()) {
             throw refused(
                     StakingFailures.ROTATION_PENDING, "a key rotation is already pending until the end of the epoch");
@@ -55,8 +59,7 @@ final class RotationMethods {
                 .next()
                 .orElseThrow(() ->
                         refused(StakingFailures.INVALID_KEY, "development keys are public and cannot be rotated"));
-        byte[] statement =
-                KeyProofs.rotation(node.genesis().chain(), account.publicKey(), old.publicKey(), next.publicKey());
+        byte[] statement = KeyProofs.rotation(node.genesis().chain(), stakeAccount, old.publicKey(), next.publicKey());
         return calls.send(
                 account,
                 new StakingOperation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement)),

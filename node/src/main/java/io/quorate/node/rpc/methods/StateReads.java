@@ -18,6 +18,7 @@ import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -76,6 +77,21 @@ public final class StateReads {
         Read<T> read = new Read<>(options, caller, query);
         read.resume(read::attempt);
         return read.answer;
+    }
+
+    /** The validators of the block after a snapshot. */
+    ValidatorSet setAfter(AsOf asOf) throws RpcException {
+        Height height = asOf.height();
+        return node.blocks()
+                .header(height)
+                .map(BlockHeader::epoch)
+                .flatMap(epoch -> node.blocks()
+                        .epoch(epoch.next())
+                        .filter(next -> next.height().equals(height))
+                        .or(() -> node.blocks().epoch(epoch)))
+                .orElseThrow(() ->
+                        stale("block " + height + " was pruned during the read").asException())
+                .set();
     }
 
     private interface Step {

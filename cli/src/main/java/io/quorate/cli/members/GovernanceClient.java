@@ -1,0 +1,106 @@
+package io.quorate.cli.members;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.GovernanceAnswers.ProposalDetails;
+import io.quorate.api.rpc.MemberAnswers.Executed;
+import io.quorate.api.rpc.MemberAnswers.MemberDetails;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.client.Consistency;
+import io.quorate.client.RpcErrorException;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.config.OperatorException;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads members and proposals from a node, and submits owner requests through it. */
+public record GovernanceClient(RpcClient client) {
+    /** A member, without its keys. */
+    MemberDetails member(String name) throws InterruptedException {
+        return require("member.get", Json.object().put("name", name).put("limit", 0), MemberDetails.class);
+    }
+
+    /** The member of an active key, without its keys. */
+    MemberDetails member(PublicKey key) throws InterruptedException {
+        return require("member.get", byKey(key), MemberDetails.class);
+    }
+
+    /** As {@link #member(PublicKey)}; empty for the key of a guest, and for a revoked one. */
+    public Optional<MemberDetails> findMember(PublicKey key) throws InterruptedException {
+        return find("member.get", byKey(key), MemberDetails.class);
+    }
+
+    private static ObjectNode byKey(PublicKey key) {
+        return Json.object().put("key", key.address().toHex()).put("limit", 0);
+    }
+
+    VerifiedProposal proposal(Hash id) throws InterruptedException {
+        return VerifiedProposal.of(id, require("proposal.get", byId(id), ProposalDetails.class));
+    }
+
+    Optional<VerifiedProposal> findProposal(Hash id) throws InterruptedException {
+        return find("proposal.get", byId(id), ProposalDetails.class).map(details -> VerifiedProposal.of(id, details));
+    }
+
+    private static ObjectNode byId(Hash id) {
+        return Json.object().put("id", id.toHex());
+    }
+
+    /** Returns when the request is final. Later reads reflect it. */
+    Executed submit(RequestFile signed) throws InterruptedException {
+        Executed done = client.call("member.submit", Json.of(signed), Executed.class);
+        client.connection().observe(done.height());
+        return done;
+    }
+
+    private <T extends Record> T require(String method, ObjectNode parameters, Class<T> type)
+            throws InterruptedException {
+        return client.typed(method, ignored -> {
+            try {
+                return read(method, parameters, type);
+            } catch (RpcErrorException e) {
+                if (isNotFound(e)) {
+                    throw OperatorException.failure(RpcClient.describe(e), e);
+                }
+                throw e;
+            }
+        });
+    }
+
+    private <T extends Record> Optional<T> find(String method, ObjectNode parameters, Class<T> type)
+            throws InterruptedException {
+        return client.typed(method, ignored -> {
+            try {
+                return Optional.of(read(method, parameters, type));
+            } catch (RpcErrorException e) {
+                if (isNotFound(e)) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
+    }
+
+    /** What another member has just written at its own node may not have arrived here, so an absence is confirmed. */
+    private <T extends Record> T read(String method, ObjectNode parameters, Class<T> type)
+            throws RpcErrorException, IOException, InterruptedException {
+        try {
+            return client.tryCall(method, parameters, type);
+        } catch (RpcErrorException absent) {
+            if (!isNotFound(absent)) {
+                throw absent;
+            }
+            try {
+                return client.with(Consistency.LINEARIZABLE).tryCall(method, parameters, type);
+            } catch (RpcErrorException unconfirmed) {
+                throw absent;
+            }
+        }
+    }
+
+    private static boolean isNotFound(RpcErrorException e) {
+        return e.code() == ErrorCode.NOT_FOUND.number();
+    }
+}

@@ -1,0 +1,61 @@
+package io.quorate.cli.members;
+
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.cli.options.DevelopmentKeyOptions;
+import io.quorate.cli.options.KeyFiles;
+import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.OperatorException;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options that choose the owner key, and the chain that it may sign for. */
+final class OwnerKeyOptions {
+    @Option(names = "--owner-key", paramLabel = "FILE", description = "Sign with this key file of the member's owner.")
+    private Optional<Path> file = Optional.empty();
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description =
+                    "File with the passphrase of --owner-key on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
+    private Optional<Path> passphraseFile = Optional.empty();
+
+    @Option(names = "--chain", paramLabel = "GENESIS|NAME", description = "Refuse a request for any other chain.")
+    private Optional<String> chain = Optional.empty();
+
+    @Mixin
+    private final DevelopmentKeyOptions development = new DevelopmentKeyOptions();
+
+    @Mixin
+    private final SchemeOption scheme = new SchemeOption();
+
+    boolean isGiven() {
+        if (file.isPresent() && development.get().isPresent()) {
+            throw OperatorException.usage(
+                    "--owner-key and --" + development.get().orElseThrow().id() + " are mutually exclusive");
+        }
+        return file.isPresent() || development.get().isPresent();
+    }
+
+    /** The key, if one {@linkplain #isGiven is given}. */
+    Signer load(Terminal terminal) {
+        return development
+                .get()
+                .map(keys -> keys.account(scheme.scheme()).signer())
+                .orElseGet(() -> KeyFiles.load("--owner-key", file.orElseThrow(), passphraseFile, terminal));
+    }
+
+    void checkChain(OwnerRequest request) {
+        Hash named = Proposals.id(request.getChainId());
+        if (chain.isPresent() && !Chains.load(chain.get()).chain().hash().equals(named)) {
+            throw OperatorException.failure("the request is for the chain " + named + ", which is not " + chain.get());
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.quorate.cli.members;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.MemberAnswers.MemberDetails;
+import io.quorate.api.rpc.MemberAnswers.MemberLine;
+import io.quorate.api.text.Durations;
+import io.quorate.chain.governance.Governance;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.cli.options.JsonFiles;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.BlockTime;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of every command that makes an owner request: it is signed and submitted at once, or written to a file. */
+public final class OwnerOptions {
+    /** A node that withholds a request cannot keep it for a moment of its choice. */
+    private static final Duration LIFETIME_IF_SUBMITTED = Duration.ofMinutes(5);
+
+    private static final Duration LIFETIME_OF_FILE = Duration.ofDays(7);
+
+    @Mixin
+    private final OwnerKeyOptions key = new OwnerKeyOptions();
+
+    @Option(
+            names = "--member",
+            paramLabel = "NAME",
+            description = "The member that asks. Default: that of the owner key.")
+    private Optional<String> member = Optional.empty();
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "Write the unsigned request to a new file, for quorate member sign. Requires --member.")
+    private Optional<Path> out = Optional.empty();
+
+    @Option(
+            names = "--valid-for",
+            paramLabel = "TIME",
+            description = "Lifetime of the request, at most 720h. Default: 168h with --out, else 5m.")
+    private Optional<String> validFor = Optional.empty();
+
+    @Option(
+            names = "--sequence",
+            paramLabel = "N",
+            description = "The request's number, to write several files in advance. Default: the owner's next.")
+    private Optional<Long> sequence = Optional.empty();
+
+    @Mixin
+    private final ClientOptions node = new ClientOptions();
+
+    GovernanceClient client() {
+        return new GovernanceClient(node.client());
+    }
+
+    /** Asks that the member's validator leaves the set. */
+    public int leave(Terminal terminal) throws InterruptedException {
+        OwnerAction.Builder action = OwnerAction.newBuilder();
+        action.getLeaveBuilder();
+        return request(terminal, asking -> List.of(action.build()));
+    }
+
+    /** Makes a request with the actions for the member that asks. Returns the exit status. */
+    int request(Terminal terminal, Function<MemberLine, List<OwnerAction>> actions) throws InterruptedException {
+        if (key.isGiven() == out.isPresent() || (out.isPresent() && member.isEmpty())) {
+            throw OperatorException.usage(
+                    "either sign now with --owner-key FILE, or write the request for an offline owner with --member NAME --out FILE");
+        }
+        GovernanceClient client = client();
+        if (out.isPresent()) {
+            write(
+                    unsigned(client, client.member(member.orElseThrow()), LIFETIME_OF_FILE, actions),
+                    out.get(),
+                    terminal);
+            return 0;
+        }
+        Signer owner = key.load(terminal);
+        MemberDetails asking = member.isPresent() ? client.member(member.get()) : client.member(owner.publicKey());
+        if (!asking.member().owner().equals(owner.publicKey().address())) {
+            throw OperatorException.failure("the key " + owner.publicKey().address()
+                    + " is not the owner key of member " + asking.member().name() + ", which is "
+                    + asking.member().owner());
+        }
+        return new RequestSubmission(client, node, terminal)
+                .submit(unsigned(client, asking, LIFETIME_IF_SUBMITTED, actions).signedBy(owner));
+    }
+
+    private RequestFile unsigned(
+            GovernanceClient client,
+            MemberDetails asking,
+            Duration fallback,
+            Function<MemberLine, List<OwnerAction>> actions)
+            throws InterruptedException {
+        BlockTime expiry = expiry(client, "--valid-for", validFor, fallback);
+        MemberLine line = asking.member();
+        OwnerRequest request = OperatorException.check(
+                "",
+                () -> OwnerRequests.of(
+                        asking.chainId(),
+                        member.orElse(line.name()),
+                        sequence.orElse(line.nextSequence()),
+                        expiry,
+                        actions.apply(line)));
+        key.checkChain(request);
+        return RequestFile.of(request);
+    }
+
+    /** The block time at which a lifetime ends that begins now. */
+    static BlockTime expiry(GovernanceClient client, String option, Optional<String> given, Duration fallback)
+            throws InterruptedException {
+        Duration lifetime = given.map(
+                        text -> OperatorException.check(option + ": \"" + text + "\" ", () -> Durations.parse(text)))
+                .orElse(fallback);
+        if (lifetime.isZero() || lifetime.compareTo(Governance.MAX_LIFETIME) > 0) {
+            throw OperatorException.usage(
+                    option + ": must be positive, and at most " + Durations.format(Governance.MAX_LIFETIME));
+        }
+        // The chain measures from a block's time, which lags this machine's clock.
+        Duration longest = Governance.MAX_LIFETIME.minus(LIFETIME_IF_SUBMITTED);
+        return client.client()
+                .typed("chain.head", calls -> calls.expiry(lifetime.compareTo(longest) > 0 ? longest : lifetime));
+    }
+
+    private void write(RequestFile request, Path file, Terminal terminal) {
+        JsonFiles.write(file, request);
+        ObjectNode answer = Json.object().put("file", file.toString());
+        OwnerAction first = request.decoded().getActions(0);
+        if (first.hasApprove()) {
+            answer.put("id", Proposals.id(first.getApprove()).toHex());
+        }
+        request.words().forEach(answer.putArray("text")::add);
+        if (!node.printed(answer, terminal)) {
+            request.words().forEach(terminal::show);
+            terminal.show("wrote the unsigned request. Where the owner key is, run: quorate member sign " + file
+                    + " --owner-key FILE --out signed.json");
+        }
+    }
+}

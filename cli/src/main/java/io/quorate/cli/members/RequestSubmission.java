@@ -1,0 +1,46 @@
+package io.quorate.cli.members;
+
+import io.quorate.api.rpc.MemberAnswers.Executed;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.OperatorException;
+
+/** Submits a signed request, and shows what became of it. */
+record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal terminal) {
+    /**
+     * Returns the exit status.
+     *
+     * @throws OperatorException if the request fails, or the proposal that it completes
+     */
+    int submit(RequestFile signed) throws InterruptedException {
+        Executed done = client.submit(signed);
+        OwnerAction first = signed.decoded().getActions(0);
+        if (first.hasApprove()) {
+            show(client.proposal(Proposals.id(first.getApprove())), done);
+        } else if (!output.printed(done, terminal)) {
+            signed.words().forEach(terminal::show);
+            terminal.show("final in block " + done.height());
+            if (signed.decoded().getActionsList().stream().anyMatch(OwnerAction::hasLeave)) {
+                terminal.show(
+                        "quorate validator status names the epoch from which the validator is out. Keep its node running until that epoch has a final block");
+            }
+        }
+        return 0;
+    }
+
+    private void show(VerifiedProposal proposal, Executed done) {
+        if (!output.printed(proposal.json().put("height", done.height().number()), terminal)) {
+            proposal.lines().forEach(terminal::show);
+            terminal.show("the approval of " + done.member() + " is final in block " + done.height());
+            if (proposal.state().approvals().isPresent()) {
+                terminal.show("the other owners approve with: quorate proposal approve "
+                        + proposal.state().id() + " --owner-key FILE");
+            }
+        }
+        proposal.state().failure().ifPresent(why -> {
+            throw OperatorException.failure("the proposal has a quorum, but changed nothing: " + why);
+        });
+    }
+}

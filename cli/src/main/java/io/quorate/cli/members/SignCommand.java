@@ -1,0 +1,81 @@
+package io.quorate.cli.members;
+
+import io.quorate.cli.options.JsonFiles;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate member sign}: shows an owner request in words, and signs it. It uses no network. */
+@Command(
+        name = "sign",
+        header = "Show an owner request in words, and sign it. Needs no network.",
+        sortOptions = false,
+        description =
+                "%nThe words are made from the bytes that are signed. Without a key, the request is only shown.%n",
+        footer = {
+            "",
+            "Example:",
+            "  quorate member sign request.json --owner-key owner.json --chain genesis.json --out signed.json"
+        })
+final class SignCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Parameters(paramLabel = "REQUEST", description = "The file that a command wrote with --out.")
+    private Path file = Path.of("");
+
+    @Mixin
+    private final OwnerKeyOptions key = new OwnerKeyOptions();
+
+    @Option(names = "--out", paramLabel = "FILE", description = "The new file for the signed request.")
+    private Optional<Path> out = Optional.empty();
+
+    @Option(names = "--yes", description = "Sign without asking for confirmation.")
+    private boolean confirmed;
+
+    SignCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        if (key.isGiven() != out.isPresent()) {
+            throw OperatorException.usage(
+                    "member sign: pass both --owner-key FILE and --out FILE to sign, or neither to show the request");
+        }
+        RequestFile request = RequestFile.read(file);
+        key.checkChain(request.decoded());
+        request.words().forEach(terminal::show);
+        if (out.isPresent()) {
+            Signer owner = key.load(terminal);
+            confirm();
+            JsonFiles.write(out.get(), request.signedBy(owner));
+            terminal.show("signed with the key " + owner.publicKey().address()
+                    + ". At any member's node, run: quorate member submit " + out.get());
+        }
+        return 0;
+    }
+
+    private void confirm() {
+        if (confirmed) {
+            return;
+        }
+        terminal.err().println("Type yes to sign this request:");
+        BufferedReader in = new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8));
+        Optional<String> answer =
+                FileErrors.explain("cannot read the answer", () -> Optional.ofNullable(in.readLine()));
+        if (answer.map(String::strip).filter("yes"::equals).isEmpty()) {
+            throw OperatorException.failure("nothing was signed: type yes, or pass --yes");
+        }
+    }
+}

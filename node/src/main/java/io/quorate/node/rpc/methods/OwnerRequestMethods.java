@@ -1,0 +1,116 @@
+package io.quorate.node.rpc.methods;
+
+import com.google.protobuf.ByteString;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.MemberAnswers.Executed;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.chain.proto.GovernanceProto.SignedOwnerRequest;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The method {@code member.submit}: carries an owner's request in a transaction that the node key signs. That uses the
+ * lane of this node's member, so the node carries only authentic requests, and one of each member at a time.
+ */
+final class OwnerRequestMethods {
+    /** Above the longest proposal, and short enough for a transaction with the longest key and signature. */
+    private static final int MAX_REQUEST_BYTES = Proposals.MAX_BYTES + 1024;
+
+    private final NodeService node;
+    private final SignedCalls calls;
+    private final InstantSource clock;
+
+    /** The members with a request that is not answered yet. */
+    private final Set<String> pending = ConcurrentHashMap.newKeySet();
+
+    OwnerRequestMethods(NodeService node, SignedCalls calls, InstantSource clock) {
+        this.clock = clock;
+        this.node = node;
+        this.calls = calls;
+    }
+
+    @RpcFunction(value = "member.submit", scope = Scope.SUBMIT, signed = true)
+    @Doc(
+            "Submits a request that a member's owner has signed, and returns when it is final. The parameters are the content of the file that quorate member sign writes.")
+    CompletableFuture<RpcAnswer<Executed>> submit(
+            @Doc("an encoded quorate.governance.OwnerRequest") @Values(max = MAX_REQUEST_BYTES) Bytes request,
+            @Doc("the whole owner key") PublicKey ownerKey,
+            @Doc("its signature of the request") Signature signature)
+            throws RpcException {
+        SignedOwnerRequest signed = SignedOwnerRequest.newBuilder()
+                .setRequest(ByteString.copyFrom(request.toBytes()))
+                .setOwnerKey(Members.bytes(ownerKey))
+                .setSignature(ByteString.copyFrom(signature.toBytes()))
+                .build();
+        OwnerRequest decoded = Arguments.valid("request", () -> OwnerRequests.decode(signed.getRequest()));
+        check(signed);
+        String member = decoded.getMember();
+        if (!pending.add(member)) {
+            throw RpcError.of(
+                            ErrorCode.OVERLOADED,
+                            "a request of member " + member + " is being submitted: retry when it is final")
+                    .asException();
+        }
+        // Composed, so that the member is released also if sending throws.
+        return CompletableFuture.completedFuture(signed)
+                .thenCompose(carried -> calls.sendUnchecked(
+                        node.nodeKey(), OwnerRequests.operation(carried), done -> executed(decoded, done)))
+                .whenComplete((answer, failure) -> pending.remove(member));
+    }
+
+    private void check(SignedOwnerRequest signed) throws RpcException {
+        ReadableState state = node.blocks().state();
+        Sender carrier = new Members(state).sender(node.nodeKey().publicKey());
+        boolean isGuest = carrier instanceof Sender.Guest && node.genesis().access() == Access.OPEN;
+        if (carrier.active().isEmpty() && !isGuest) {
+            throw RpcError.of(
+                            ErrorCode.TRANSACTION_REFUSED,
+                            "this node's key is not an active key of a member, so it cannot carry requests: use another node, of any member")
+                    .asException();
+        }
+        BlockTime nextBlock = BlockTime.max(
+                new BlockTime(Math.max(0, clock.millis())),
+                node.consensus().head().time());
+        Optional<Refusal> refusal = node.chain().refuseOwnerRequest(state, nextBlock, signed);
+        if (refusal.isPresent()) {
+            throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, refusal.get().message())
+                    .with("code", refusal.get().code())
+                    .asException();
+        }
+    }
+
+    private static Executed executed(OwnerRequest request, SignedCalls.Executed done) {
+        return new Executed(
+                request.getMember(),
+                request.getSequence(),
+                Optional.of(request.getActions(0))
+                        .filter(OwnerAction::hasApprove)
+                        .map(action -> Proposals.id(action.getApprove())),
+                done.height(),
+                done.id());
+    }
+}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.RandomMix;
+import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.util.List;
@@ -26,6 +27,8 @@ class CorpusTest {
 
     static Stream<Long> aSeedForEachKindOfFault() {
         return StoredScenarios.faultKinds()
+                // It has a mix of its own: see GovernanceTest.
+                .filter(kind -> kind != Fault.Governance.class)
                 .map(CorpusTest::firstSeedWith)
                 .distinct()
                 .sorted();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,11 +24,16 @@ public final class StoredScenarios {
             .addModule(new Jdk8Module())
             .addMixIn(Fault.class, Typed.class)
             .registerSubtypes(faultKinds().toArray(Class<?>[]::new))
+            .addMixIn(Motion.class, TypedMotion.class)
+            .registerSubtypes(Motion.class.getPermittedSubclasses())
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
             .build();
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "fault")
     private interface Typed {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "kind")
+    private interface TypedMotion {}
 
     private StoredScenarios() {}
 

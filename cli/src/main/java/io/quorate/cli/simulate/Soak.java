@@ -11,6 +11,7 @@ import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.FailedSeed;
 import io.quorate.simulator.fleet.Fleet;
+import io.quorate.simulator.fleet.GovernanceMix;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.fleet.Shrinker;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -38,6 +39,7 @@ final class Soak {
 
     private final Terminal terminal;
     private final long views;
+    private final boolean governance;
     private final String scheme;
     private final boolean json;
     private final Optional<Path> keep;
@@ -49,6 +51,7 @@ final class Soak {
     Soak(
             Terminal terminal,
             long views,
+            boolean governance,
             String scheme,
             boolean json,
             Optional<Path> keep,
@@ -56,6 +59,7 @@ final class Soak {
             BiFunction<Scenario, RunObserver, RunResult> run) {
         this.terminal = terminal;
         this.views = views;
+        this.governance = governance;
         this.moduleOptions = moduleOptions;
         this.scheme = scheme;
         this.json = json;
@@ -79,6 +83,7 @@ final class Soak {
         Fleet[] self = new Fleet[1];
         Fleet fleet = new Fleet(
                 views,
+                this::scenario,
                 new Fleet.Listener() {
                     @Override
                     public void ran() {
@@ -112,6 +117,10 @@ final class Soak {
         return fleet.failed() == 0 ? 0 : 1;
     }
 
+    private Scenario scenario(long seed) {
+        return governance ? GovernanceMix.of(seed, views) : RandomMix.of(seed, views);
+    }
+
     private void printProgress(Fleet fleet, long start) {
         if (!json && System.nanoTime() - nextLine > 0) {
             nextLine = System.nanoTime() + PROGRESS_NANOS;
@@ -131,7 +140,7 @@ final class Soak {
         Path path = directory.resolve("seed-" + seed + ".trace");
         traces.put(seed, path);
         try (TraceFile file = new TraceFile(path, replayOptions)) {
-            rerun(RandomMix.of(seed, views), file.observer());
+            rerun(scenario(seed), file.observer());
         } catch (OperatorException e) {
             terminal.err().println("no trace: " + e.getMessage());
             return;
@@ -164,6 +173,9 @@ final class Soak {
                 new ArrayList<>(List.of("--mix", "--seed", Long.toString(seed), "--rounds", Long.toString(views)));
         if (!scheme.equals(ChainSettings.SIMULATED)) {
             options.addAll(List.of("--scheme", scheme));
+        }
+        if (governance) {
+            options.add("--governance");
         }
         options.addAll(moduleOptions);
         return options;

@@ -116,7 +116,7 @@ final class EvidenceForger implements Adversary {
      * Whether the vote of a proposal is from the block's proposer. A block that is proposed again keeps its first
      * proposer.
      */
-    private static boolean isOfProposer(Proposal proposal) {
+    static boolean isOfProposer(Proposal proposal) {
         BlockHeader header = proposal.block().header();
         return proposal.vote().validator().equals(header.proposer())
                 && proposal.vote().subject().block().equals(header.id())

@@ -4,6 +4,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Checks that honest nodes finalize the same valid chain, with the same results. */
@@ -22,6 +24,7 @@ final class ChainCheck {
     /** The finalized chain, by height; genesis is not in it. */
     private final List<Finalized> chain = new ArrayList<>();
 
+    private final Function<Epoch, Parameters> parameters;
     private final EpochCheck epochCheck;
     private final VoteCountCheck voteCountCheck;
     private final Map<TransactionId, Transaction> submitted = new LinkedHashMap<>();
@@ -32,8 +35,13 @@ final class ChainCheck {
 
     private record Finalized(Block block, List<TransactionResult> results) {}
 
-    ChainCheck(Genesis genesis, Predicate<Transaction> validSignature, Predicate<Transaction> createdByNode) {
-        this.epochCheck = new EpochCheck(genesis);
+    ChainCheck(
+            Genesis genesis,
+            Function<Epoch, Parameters> parameters,
+            Predicate<Transaction> validSignature,
+            Predicate<Transaction> createdByNode) {
+        this.parameters = parameters;
+        this.epochCheck = new EpochCheck(genesis, parameters);
         this.voteCountCheck = new VoteCountCheck(genesis.chain());
         this.validSignature = validSignature;
         this.createdByNode = createdByNode;
@@ -95,6 +103,9 @@ final class ChainCheck {
                     Invariant.VALIDITY,
                     block + " is of epoch " + block.header().epoch() + ", its position in the chain is in epoch "
                             + epoch);
+        }
+        if (parameters.apply(epoch).limits().areExceededBy(block.header())) {
+            throw new Violation(Invariant.VALIDITY, block + " exceeds the limits of its epoch");
         }
         if (!block.bodyMatchesHeader()) {
             throw new Violation(Invariant.VALIDITY, "the body of " + block + " does not match its header");

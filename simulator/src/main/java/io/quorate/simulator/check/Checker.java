@@ -13,6 +13,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Misbehaviour;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -43,6 +44,9 @@ public final class Checker {
     private static final int MAX_OFFENCES = 512;
 
     private final List<NodeRecord> nodes = new ArrayList<>();
+    /** By the first epoch in which they apply. */
+    private final TreeMap<Epoch, Parameters> parameters = new TreeMap<>();
+
     private final ChainCheck chain;
     private final ProposalCheck proposalCheck;
     private final TreeMap<Round, Certified> certified = new TreeMap<>();
@@ -86,7 +90,8 @@ public final class Checker {
             IntPredicate honest,
             Predicate<Transaction> validSignature,
             Predicate<Transaction> createdByNode) {
-        this.chain = new ChainCheck(genesis, validSignature, createdByNode);
+        parameters.put(Epoch.ZERO, genesis.parameters());
+        this.chain = new ChainCheck(genesis, this::parameters, validSignature, createdByNode);
         this.honest = honest;
         this.proposalCheck = new ProposalCheck(honest);
         for (int i = 0; i < nodes; i++) {
@@ -108,6 +113,33 @@ public final class Checker {
      */
     public void agreementIsLost() {
         agreementLost = true;
+    }
+
+    /** The chain names the parameters of an epoch. Without this call, those of the epoch before apply. */
+    public void epochBegins(Epoch epoch, Parameters named) {
+        parameters.put(epoch, named);
+    }
+
+    /** The parameters of an epoch that has begun. */
+    public Parameters parameters(Epoch epoch) {
+        return parameters.floorEntry(epoch).getValue();
+    }
+
+    /** Checks the rules by which a node runs its current epoch. */
+    public void checkRules(int node, ReplicaSnapshot snapshot) {
+        Epoch epoch = snapshot.round().epoch();
+        if (!snapshot.rules().parameters().equals(parameters(epoch))) {
+            throw new Violation(
+                    Invariant.EPOCH_RULES,
+                    "node " + node + " runs epoch " + epoch + " with "
+                            + snapshot.rules().parameters() + ", not " + parameters(epoch));
+        }
+        if (!snapshot.rules().isSupported()
+                && sentBy(node).stream()
+                        .anyMatch(vote -> !epoch.isAfter(vote.round().epoch()))) {
+            throw new Violation(
+                    Invariant.EPOCH_RULES, "node " + node + " votes in epoch " + epoch + " without its upgrade");
+        }
     }
 
     /** A client submitted a transaction. */

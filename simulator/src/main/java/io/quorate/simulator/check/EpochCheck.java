@@ -4,17 +4,18 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
-import java.time.Duration;
+import io.quorate.protocol.types.Parameters;
+import java.util.function.Function;
 
-/** Computes the epoch in which each block of a chain must be, from the times of earlier blocks alone. */
+/** Computes the epoch in which each block of a chain must be, from the times of earlier blocks and the epochs' durations. */
 final class EpochCheck {
-    private final Duration duration;
+    private final Function<Epoch, Parameters> parameters;
     private Epoch current = Epoch.ZERO.next();
     private BlockTime began;
     private BlockTime last;
 
-    EpochCheck(Genesis genesis) {
-        this.duration = genesis.epochDuration();
+    EpochCheck(Genesis genesis, Function<Epoch, Parameters> parameters) {
+        this.parameters = parameters;
         this.began = genesis.time();
         this.last = genesis.time();
     }
@@ -22,7 +23,7 @@ final class EpochCheck {
     /** Takes the next block of the chain and returns the epoch in which it must be. */
     Epoch next(BlockHeader header) {
         // consensus.md, Epochs: none follows an epoch's last block in its epoch
-        boolean ended = !began.plus(duration).isAfter(last);
+        boolean ended = !began.plus(parameters.apply(current).epochDuration()).isAfter(last);
         if (ended) {
             began = last;
             current = current.next();

@@ -46,6 +46,12 @@ public enum Invariant {
     LINEARIZABLE("the key-value history is not linearizable", true),
     /** Each vote counts once, and a decision is final. */
     DECISIONS("a decision counted an invalid vote", true),
+    /** Only its owner or a quorum changes a member, and only keys of members write. */
+    OWNERSHIP("something of a member was changed without it or a quorum", true),
+    /** Each node runs an epoch by the parameters that the chain names for it, and stops at an upgrade that it lacks. */
+    EPOCH_RULES("a node does not follow the rules of its epoch", true),
+    /** What the honest members approve is executed, and takes effect. */
+    GOVERNANCE("a decision of the members does not take effect", false),
     /** Proposals of honest leaders are valid. */
     HONEST_PROPOSAL("an honest proposal is found invalid", true),
     /** An honest replica never stops with an error. */

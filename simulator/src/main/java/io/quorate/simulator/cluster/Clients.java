@@ -52,6 +52,9 @@ final class Clients {
     private final Scenario scenario;
     private final SeededRandom random;
     private final Signer valueSender;
+    /** What the keys of {@link #valueSender} begin with. */
+    private final String namespace;
+
     private final List<Signer> voters = new ArrayList<>();
     private final List<StoreClient> storeClients = new ArrayList<>();
     private final KeyValueHistory history = new KeyValueHistory();
@@ -71,7 +74,9 @@ final class Clients {
         this.world = world;
         this.scenario = scenario;
         this.random = SeededRandom.of(scenario.seed(), "clients");
-        this.valueSender = scheme.named("teacher");
+        Optional<MemberKeys> member = world.agenda().map(any -> world.keys().steadyMember());
+        this.valueSender = member.map(MemberKeys::operator).orElseGet(() -> scheme.named("teacher"));
+        this.namespace = member.map(keys -> keys.name("")).orElse("");
         for (int i = 0; i < VOTERS; i++) {
             voters.add(ValidatorKeys.named(i % 2 == 0 ? accounts : scheme, "voter " + i));
         }
@@ -92,7 +97,10 @@ final class Clients {
     void start() {
         moduleClients.start();
         busy = scenario.clientLoad().perSecond() > 0;
-        if (busy) {
+        if (busy && world.agenda().isPresent()) {
+            scheduleNext();
+            world.operators().start();
+        } else if (busy) {
             for (int i = 0; i < VOTERS; i++) {
                 submit(transaction(voters.get(i), new QuorumOperation.RegisterInstance(instance(i))), randomNode());
             }
@@ -127,6 +135,10 @@ final class Clients {
     }
 
     private void submitSomething() {
+        if (world.agenda().isPresent()) {
+            submit(ofSomeMember("value", "x"), randomNode());
+            return;
+        }
         switch (random.below(10)) {
             case 0 -> resubmit();
             case 1 -> submit(expiring(-1), randomNode());
@@ -136,6 +148,12 @@ final class Clients {
             case 5 -> submitTwice(vote());
             default -> submit(vote(), randomNode());
         }
+    }
+
+    /** On a governed chain the clients are the members, each of which writes in its namespace. */
+    private Transaction ofSomeMember(String key, String value) {
+        MemberKeys member = world.keys().member(random.below(scenario.nodes()));
+        return transaction(member.operator(), put(member.name(key), value));
     }
 
     private void resubmit() {
@@ -181,7 +199,12 @@ final class Clients {
     /** Submits many transactions to one node at once. */
     void burst(int validator, int count) {
         for (int i = 0; i < count; i++) {
-            submit(transaction(random.pick(voters), put("burst", Long.toString(i))), world.machine(validator));
+            String value = Long.toString(i);
+            submit(
+                    world.agenda().isPresent()
+                            ? ofSomeMember("burst", value)
+                            : transaction(random.pick(voters), put("burst", value)),
+                    world.machine(validator));
         }
     }
 
@@ -192,7 +215,7 @@ final class Clients {
     List<TransactionId> submitMarkers(List<SimulatedNode> machines) {
         List<TransactionId> given = new ArrayList<>();
         for (SimulatedNode node : machines) {
-            Transaction marker = transaction(valueSender, put("mark", Integer.toString(node.number())));
+            Transaction marker = transaction(valueSender, put(namespace + "mark", Integer.toString(node.number())));
             markers.put(marker.id(), marker);
             markerOfNode.put(node.number(), marker);
             given.add(marker.id());
@@ -265,7 +288,7 @@ final class Clients {
             latestLeaderRound = round;
             String value = Long.toString(scenario.seed() + sentValues);
             sentValues++;
-            Transaction transaction = transaction(valueSender, put("round " + sentValues, value));
+            Transaction transaction = transaction(valueSender, put(namespace + "round " + sentValues, value));
             world.queue().at(DEMO_START_MICROS, () -> submit(transaction, node));
         }
     }

@@ -33,9 +33,9 @@ final class ExpectedEvidence {
         return votes(from, message, running).filter(this::isByzantine).toList();
     }
 
-    /** Without Byzantine validators there is no equivocation to detect. */
+    /** Without Byzantine validators there is no equivocation to detect. A node that lacks an upgrade detects none. */
     private boolean isNeeded() {
-        return node.isHonest() && !world.scenario().faulty().isEmpty();
+        return node.isHonest() && !world.scenario().faulty().isEmpty() && !node.lacksUpgrade();
     }
 
     private Stream<Vote> votes(SimulatedNode from, Message message, Replica running) {

@@ -121,6 +121,8 @@ final class FaultInjector {
             at(leave.atMillis() + leave.awayMillis(), () -> world.operators().join(leave.node()));
         } else if (fault instanceof Fault.Rotation rotation) {
             world.operators().rotate(rotation.node());
+        } else if (fault instanceof Fault.Governance governance) {
+            world.agenda().orElseThrow().add(governance.motion());
         }
     }
 

@@ -4,6 +4,8 @@ import io.quorate.chain.slashing.Slash;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
@@ -146,7 +148,17 @@ final class PenaltyCheck {
      * jailed
      */
     private void checkJail(SimulatedNode node, int validator, Slash slash) {
-        if (slash.penalty().units() < 1 && slash.left().units() > 0) {
+        Parameters parameters = world.checker().parameters(slash.round().epoch());
+        int share = switch (slash.reason()) {
+            case EQUIVOCATION -> parameters.equivocationPenalty();
+            case INVALID_PROPOSAL -> parameters.invalidProposalPenalty();
+            case COLLUSION -> Staking.WHOLE;
+        };
+        if (share == 0 && slash.penalty().units() > 0) {
+            throw new Violation(
+                    Invariant.EPOCH_RULES, "node " + validator + " loses stake that its epoch does not take: " + slash);
+        }
+        if (share > 0 && slash.penalty().units() < 1 && slash.left().units() > 0) {
             throw new Violation(Invariant.PUNISHED, "node " + validator + " got a penalty of zero: " + slash);
         }
         if (slash.reason() == Slash.Reason.INVALID_PROPOSAL) {

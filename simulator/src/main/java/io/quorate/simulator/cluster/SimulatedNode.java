@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 /** One simulated node: a replica with its disk and clock. The disk survives restarts of the replica. */
 final class SimulatedNode {
     private static final int TICKS_BETWEEN_CHECKS = 4;
-    private static final Duration KEY_CHANGE_DOWNTIME = Duration.ofMillis(20);
+    private static final Duration RESTART_DOWNTIME = Duration.ofMillis(20);
     private static final long ADVERSARY_TICK_MICROS = 100_000;
     private static final long BYZANTINE_RESTART_DELAY_MICROS = 1_000_000;
 
@@ -77,6 +77,9 @@ final class SimulatedNode {
     private final StepInputs inputs;
     private final MessageIntake intake;
     private final Optional<SimulatedSync> sync;
+
+    /** What it runs instead of {@link #application} until it gets the upgrade. */
+    private Optional<SharedGenesis> outdated;
 
     private Signer signer;
     private boolean holdsLaterKey;
@@ -105,6 +108,7 @@ final class SimulatedNode {
         this.application = adversaries.isEmpty()
                 ? world.application()
                 : world.application().withholdingNothing();
+        this.outdated = world.outdatedApplication(number);
         this.random = SeededRandom.of(seed, "machine " + number);
         this.deferredState = new DeferredState(disk, store, SeededRandom.of(seed, "checkpoints " + number));
 
@@ -126,6 +130,7 @@ final class SimulatedNode {
     }
 
     private void committed(Commit commit) {
+        world.agenda().ifPresent(agenda -> agenda.committed(commit, store.state()));
         sync.ifPresent(SimulatedSync::takeSnapshot);
         if (isHonest()) {
             deferredState.committed(commit);
@@ -243,6 +248,28 @@ final class SimulatedNode {
                 .isPresent();
     }
 
+    /** The code that it runs. */
+    Application application() {
+        return outdated.map(Application.class::cast).orElse(application);
+    }
+
+    /** Whether its replica has stopped at an upgrade that it lacks. */
+    boolean lacksUpgrade() {
+        return world.agenda().isPresent()
+                && replica.filter(running -> !running.snapshot().rules().isSupported())
+                        .isPresent();
+    }
+
+    boolean isUpgraded() {
+        return outdated.isEmpty();
+    }
+
+    /** Restarts the node with the upgrade. */
+    void installUpgrade() {
+        kill(false, RESTART_DOWNTIME, "is stopped for the upgrade");
+        outdated = Optional.empty();
+    }
+
     /** Whether it can never start again. */
     boolean isLost() {
         return lost;
@@ -336,7 +363,7 @@ final class SimulatedNode {
                 (timer, delay) -> after(clock.realMicros(delay), () -> fire(timer)),
                 history,
                 journal,
-                application,
+                application(),
                 this::votingKeys,
                 Optional.of(world.keys().of(validator).account()),
                 replicaObserver);
@@ -705,7 +732,7 @@ final class SimulatedNode {
             checkVotesSentAgain(running);
             if (isReplaced()) {
                 after(0, () -> {
-                    kill(false, KEY_CHANGE_DOWNTIME, "is stopped for its new key");
+                    kill(false, RESTART_DOWNTIME, "is stopped for its new key");
                     world.clients().resubmitMarker(this);
                 });
             }
@@ -716,9 +743,14 @@ final class SimulatedNode {
     }
 
     private void onTick(Replica running) {
-        world.checker()
-                .checkResent(
-                        validator, resendCheck.onTick(running, world.queue().now()));
+        if (world.agenda().isPresent()) {
+            world.checker().checkRules(validator, running.snapshot());
+        }
+        if (!lacksUpgrade()) {
+            world.checker()
+                    .checkResent(
+                            validator, resendCheck.onTick(running, world.queue().now()));
+        }
         world.report(observer -> observer.ticked(world.queue().now(), number, running));
         if (ticks++ % TICKS_BETWEEN_CHECKS == 0) {
             world.checker().bounded(validator, running.snapshot(), running.live(), World.MEMPOOL);

@@ -179,7 +179,7 @@ final class SimulatedSync {
     }
 
     private EpochRules rules() {
-        return EpochRules.after(store.state(), world.application(), world.genesis());
+        return EpochRules.after(store.state(), node.application(), world.genesis());
     }
 
     /** Takes a snapshot if one is due. Called after each commit. */

@@ -6,12 +6,14 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VotingPower;
+import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The keys of all validators of a run, and the genesis that names them. Validators have numbers from 0 on. */
 final class ValidatorKeys {
@@ -28,6 +31,10 @@ final class ValidatorKeys {
 
     private final List<Keys> validators = new ArrayList<>();
     private final TreeMap<PublicKey, Integer> numbers = new TreeMap<>();
+    /** Empty on an open chain. */
+    private final List<MemberKeys> memberKeys = new ArrayList<>();
+
+    private final Scenario scenario;
     private final Genesis genesis;
 
     /**
@@ -35,11 +42,13 @@ final class ValidatorKeys {
      *
      * @param first the key that signs its votes from the start
      * @param later the key that may replace the first
-     * @param account the key of its account
+     * @param account the key that signs its transactions
      */
     record Keys(Signer first, Signer later, Signer account) {}
 
     ValidatorKeys(Scenario scenario, SignatureScheme votes, SignatureScheme accounts) {
+        this.scenario = scenario;
+        List<Motion> motions = scenario.motions();
         SignatureScheme successor = votes.newest();
         List<Genesis.Member> members = new ArrayList<>();
         for (int i = 0; i < scenario.nodes(); i++) {
@@ -50,6 +59,19 @@ final class ValidatorKeys {
             validators.add(keys);
             numbers.put(keys.first().publicKey(), i);
             numbers.put(keys.later().publicKey(), i);
+            if (!motions.isEmpty()) {
+                MemberKeys member = MemberKeys.of(i, accounts, keys);
+                memberKeys.add(member);
+                if (!motions.contains(new Motion.Admit(i))) {
+                    members.add(new Genesis.Member(
+                            member.name(),
+                            keys.first().publicKey(),
+                            member.owner().publicKey().address(),
+                            new VotingPower(scenario.powers().get(i)),
+                            Optional.of(member.file().toByteString())));
+                }
+                continue;
+            }
             members.add(new Genesis.Member(
                     "node " + i,
                     keys.first().publicKey(),
@@ -68,7 +90,8 @@ final class ValidatorKeys {
                         new BlockLimits(
                                 Math.max(MAX_BLOCK_BYTES, Limits.evidenceTransaction(votes)), MAX_BLOCK_TRANSACTIONS),
                         members)
-                .withModules(Ledger.SPECS);
+                .withModules(Ledger.SPECS)
+                .withAccess(motions.isEmpty() ? Access.OPEN : Access.MEMBERS);
     }
 
     /** The signer whose seed repeats the hash of a name. */
@@ -87,6 +110,27 @@ final class ValidatorKeys {
 
     Keys of(int validator) {
         return validators.get(validator);
+    }
+
+    /** The keys of a member of a governed chain. */
+    MemberKeys member(int node) {
+        return memberKeys.get(node);
+    }
+
+    /** An honest founder of a governed chain that is never expelled. Its operator key sends what must succeed. */
+    MemberKeys steadyMember() {
+        return member(IntStream.range(0, scenario.nodes())
+                .filter(node -> scenario.isHonest(node) && !scenario.motions().contains(new Motion.Expel(node)))
+                .findFirst()
+                .orElseThrow());
+    }
+
+    /** The key that names a validator's stake. */
+    PublicKey account(int validator) {
+        return (memberKeys.isEmpty()
+                        ? of(validator).account()
+                        : member(validator).owner())
+                .publicKey();
     }
 
     /** The validator with this key. Sets change, so an index in a set is not a validator's number. */

@@ -52,7 +52,7 @@ final class ValidatorOperators {
 
     private Optional<ValidatorAccount> account(SimulatedNode simulatedNode, int validator) {
         return new ChainQueries(simulatedNode.store().state())
-                .validator(world.keys().of(validator).account().publicKey().address());
+                .validator(world.keys().account(validator).address());
     }
 
     void leave(int validator) {
@@ -60,17 +60,21 @@ final class ValidatorOperators {
     }
 
     void join(int validator) {
+        submit(validator, joining(validator));
+    }
+
+    /** The call with which a validator joins the set. */
+    Operation joining(int validator) {
         Signer signer = world.keys().of(validator).first();
-        byte[] statement =
-                KeyProofs.join(chain(), world.keys().of(validator).account().publicKey(), signer.publicKey());
-        submit(validator, new StakingOperation.Join("node-" + validator, signer.publicKey(), signer.sign(statement)));
+        byte[] statement = KeyProofs.join(chain(), world.keys().account(validator), signer.publicKey());
+        return new StakingOperation.Join("node-" + validator, signer.publicKey(), signer.sign(statement));
     }
 
     void rotate(int validator) {
         Signer old = world.keys().of(validator).first();
         Signer later = world.keys().of(validator).later();
-        byte[] statement = KeyProofs.rotation(
-                chain(), world.keys().of(validator).account().publicKey(), old.publicKey(), later.publicKey());
+        byte[] statement =
+                KeyProofs.rotation(chain(), world.keys().account(validator), old.publicKey(), later.publicKey());
         submit(
                 validator,
                 new StakingOperation.RotateKey(later.publicKey(), old.sign(statement), later.sign(statement)));

@@ -21,6 +21,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.byzantine.Adversaries;
 import io.quorate.simulator.byzantine.Adversary;
+import io.quorate.simulator.byzantine.StaleAccuser;
 import io.quorate.simulator.check.Checker;
 import io.quorate.simulator.check.ProgressCheck;
 import io.quorate.simulator.check.Violation;
@@ -29,6 +30,7 @@ import io.quorate.simulator.network.SimulatedNetwork;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Costs;
+import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.EventQueue;
@@ -41,6 +43,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The state of one run: virtual time, network, nodes, clients, and the checker that observes them. Single-threaded. */
 final class World implements NodeRoles {
@@ -61,6 +64,10 @@ final class World implements NodeRoles {
     private final Genesis genesis;
     private final Verifier verifier;
     private final SharedGenesis application;
+    /** The application without the module that an upgrade adds, if the scenario has one. */
+    private final Optional<SharedGenesis> outdated;
+
+    private final Optional<Agenda> agenda;
     private final SimulatedNetwork network;
     private final Checker checker;
     private final Clients clients;
@@ -99,7 +106,14 @@ final class World implements NodeRoles {
         this.keys = new ValidatorKeys(scenario, signing, accounts);
         this.genesis = keys.genesis().withModules(modules.specs());
         this.verifier = Verifier.of(genesis, scheme, simulated);
-        Chain chain = modules.chain(genesis, scheme, simulated);
+        boolean upgrades = scenario.motions().stream().anyMatch(Motion.Upgrade.class::isInstance);
+        Chain chain = (upgrades ? modules.withCode(new UpgradeModule()) : modules).chain(genesis, scheme, simulated);
+        this.outdated = upgrades
+                ? Optional.of(new SharedGenesis(modules.chain(genesis, scheme, simulated), genesis))
+                : Optional.empty();
+        this.agenda = scenario.motions().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Agenda(this, simulated.named("stranger")));
         this.application = new SharedGenesis(
                 application.apply(
                         modules.added().isEmpty() ? chain : new DeterminismCheck(chain, genesis, this::diverged)),
@@ -157,8 +171,9 @@ final class World implements NodeRoles {
 
     private List<Adversary> adversaries(int validator) {
         return scenario.byzantine(validator).stream()
-                .flatMap(faulty -> faulty.behaviors().stream())
-                .map(Adversaries::of)
+                .flatMap(faulty -> Stream.concat(
+                        faulty.behaviors().stream().map(Adversaries::of),
+                        agenda.map(any -> new StaleAccuser()).stream()))
                 .toList();
     }
 
@@ -209,6 +224,17 @@ final class World implements NodeRoles {
 
     SharedGenesis application() {
         return application;
+    }
+
+    /** The application of a node until it gets the upgrade; empty if it has that from the start. */
+    Optional<SharedGenesis> outdatedApplication(int node) {
+        return outdated.filter(any -> scenario.motions().stream()
+                .anyMatch(motion -> motion instanceof Motion.Upgrade upgrade && upgrade.lateNode() == node));
+    }
+
+    /** Present if only members have access to the chain. */
+    Optional<Agenda> agenda() {
+        return agenda;
     }
 
     SimulatedNetwork network() {
@@ -396,8 +422,11 @@ final class World implements NodeRoles {
     /** An honest node holds evidence against validators, which are indexes in an epoch's set. */
     void accused(SimulatedNode by, Evidence evidence) {
         ValidatorSet set = by.set(evidence.round().epoch()).orElseThrow();
-        boolean verifies =
-                verifier.evidence(evidence, EpochSets.of(evidence.round().epoch(), set)) instanceof Verdict.Accepted<?>;
+        Epoch epoch = evidence.round().epoch();
+        boolean verifies = verifier.evidence(
+                        evidence,
+                        EpochSets.of(epoch, set, checker.parameters(epoch).limits()))
+                instanceof Verdict.Accepted<?>;
         for (ValidatorIndex accused : evidence.accused()) {
             int validator = keys.validator(set.get(accused).key());
             statistics.accused(validator);

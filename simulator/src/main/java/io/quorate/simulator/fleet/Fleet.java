@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /** Runs many seeds in parallel, each as its own run, and sums up their results. Thread-safe. */
 public final class Fleet {
@@ -23,6 +24,7 @@ public final class Fleet {
     private static final int MAX_FAILURES = 100;
 
     private final long views;
+    private final LongFunction<Scenario> scenarios;
     private final Listener listener;
     private final Function<Scenario, RunResult> run;
     private final TreeMap<String, Long> mix = new TreeMap<>();
@@ -50,7 +52,13 @@ public final class Fleet {
 
     /** Creates a fleet with another function that runs scenarios. */
     public Fleet(long views, Listener listener, Function<Scenario, RunResult> run) {
+        this(views, seed -> RandomMix.of(seed, views), listener, run);
+    }
+
+    /** Creates a fleet with another function that gives the scenario of a seed. */
+    public Fleet(long views, LongFunction<Scenario> scenarios, Listener listener, Function<Scenario, RunResult> run) {
         this.views = views;
+        this.scenarios = scenarios;
         this.listener = listener;
         this.run = run;
     }
@@ -82,7 +90,7 @@ public final class Fleet {
      */
     private void run(long seed) {
         try {
-            add(run.apply(RandomMix.of(seed, views)));
+            add(run.apply(scenarios.apply(seed)));
         } catch (OutOfMemoryError e) {
             exhausted = true;
             add(FailedSeed.of(seed, views, e));

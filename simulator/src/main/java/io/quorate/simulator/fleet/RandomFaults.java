@@ -30,6 +30,10 @@ final class RandomFaults {
         this.horizon = views * (dense ? 80 : 30);
     }
 
+    long horizon() {
+        return horizon;
+    }
+
     List<Fault> all() {
         for (int count = random.happens(0.15) ? 0 : random.between(1, dense ? 7 : 13); count > 0; count--) {
             faults.add(random.happens(0.5) ? networkFault() : machineFault());

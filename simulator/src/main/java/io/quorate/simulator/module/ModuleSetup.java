@@ -34,6 +34,17 @@ public record ModuleSetup(
     public static final ModuleSetup BUILT_IN =
             new ModuleSetup(Ledger.SPECS, List.of(), step -> {}, state -> {}, outcome -> {}, ModuleErrors.IGNORE);
 
+    /** This setup for a node that has the code of one more module, which genesis does not name. */
+    public ModuleSetup withCode(ChainModule<?, ?, ?, ?> module) {
+        return new ModuleSetup(
+                specs,
+                Stream.concat(added.stream(), Stream.of(module)).toList(),
+                workload,
+                invariant,
+                outcomes,
+                errors);
+    }
+
     public Chain chain(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {
         return new Chain(
                 genesis, Stream.concat(Ledger.MODULES.stream(), added.stream()).toList(), votes, transactions, errors);

@@ -223,4 +223,10 @@ public sealed interface Fault {
 
     /** A validator replaces its key. Its node is restarted with the new key as soon as that is in the set. */
     record Rotation(long atMillis, int node) implements OneShot {}
+
+    /**
+     * The members carry out a motion, when all earlier ones are done. They go on after the network has healed. With any
+     * motion in its scenario, only members have access to the chain.
+     */
+    record Governance(long atMillis, Motion motion) implements OneShot {}
 }

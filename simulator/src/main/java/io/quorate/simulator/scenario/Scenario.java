@@ -93,6 +93,14 @@ public record Scenario(
                 .findFirst();
     }
 
+    /** What the members carry out. If there is any motion, only members have access to the chain. */
+    public List<Motion> motions() {
+        return faults.stream()
+                .filter(Fault.Governance.class::isInstance)
+                .map(fault -> ((Fault.Governance) fault).motion())
+                .toList();
+    }
+
     /** Number of parts that {@link #without} can leave out. */
     public int parts() {
         return faulty.size() + faults.size() + 3;

@@ -187,6 +187,17 @@ public enum PlantedBug {
     REPORTED_VOTES_NOT_JOURNALED(
             "a validator does not journal its earlier votes that others send it",
             leaveOut("protocol.replica.ConsensusEffects", "adopt", "protocol.port.SigningJournal", "append")),
+    OWNER_UNCHECKED(
+            "any key may sign an owner's request",
+            replace("chain.governance.OwnerRules", "authenticate", "crypto.signature.PublicKey", "equals", "yes")),
+    JUDGED_BY_LATER_LIMITS(
+            "evidence is judged by the limits of the current epoch",
+            replace(
+                    "chain.governance.Configuration",
+                    "parametersOf",
+                    "java.util.stream.Stream",
+                    "findFirst",
+                    "nothing")),
     MEMPOOL_WITHOUT_LIMIT(
             "a mempool is never full",
             replace(

@@ -17,6 +17,7 @@ import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,6 +89,8 @@ class PlantedBugsTest {
     /** Bugs with scenarios of their own below. */
     private static final Set<PlantedBug> DESIGNED = Set.of(
             PlantedBug.PARENT_UNCHECKED,
+            PlantedBug.OWNER_UNCHECKED,
+            PlantedBug.JUDGED_BY_LATER_LIMITS,
             PlantedBug.MEMPOOL_WITHOUT_LIMIT,
             PlantedBug.CHECKPOINT_AHEAD_OF_BLOCKS,
             PlantedBug.LOG_CUT_WITHOUT_CHECKPOINT,
@@ -134,6 +137,26 @@ class PlantedBugsTest {
                         new ChainSettings(100, 60, 100_000),
                         new ClientLoad(false, 40),
                         60));
+    }
+
+    /** The Byzantine member is otherwise harmless, and so stays in the set. */
+    @ParameterizedTest
+    @CsvSource({"OWNER_UNCHECKED", "JUDGED_BY_LATER_LIMITS"})
+    @Tag("full")
+    void aMemberThatHarmsAnotherIsCaught(PlantedBug bug) {
+        assertCaught(
+                bug,
+                Invariant.OWNERSHIP,
+                new Scenario(
+                        1,
+                        Collections.nCopies(4, 100L),
+                        List.of(new ByzantineValidator(1, List.of(BehaviorKind.HALF))),
+                        Conditions.healthy(Delays.LAN),
+                        List.of(new Fault.Governance(
+                                0, new Motion.SetParameter(Motion.Parameter.MAX_BLOCK_TRANSACTIONS, Motion.End.LOWER))),
+                        new ChainSettings(100, 200, 1_500),
+                        new ClientLoad(false, 2),
+                        10));
     }
 
     /** Snapshots that are further apart than the kept blocks reach, as on a fast chain. */

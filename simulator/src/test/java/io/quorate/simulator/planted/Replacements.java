@@ -22,6 +22,11 @@ public final class Replacements {
         return true;
     }
 
+    /** Finds nothing. */
+    public static Optional<?> nothing(Object receiver) {
+        return Optional.empty();
+    }
+
     private static Optional<Object> unequal = Optional.empty();
 
     /** Returns whether two objects are equal. If the receiver was unequal in the previous call, returns true. */

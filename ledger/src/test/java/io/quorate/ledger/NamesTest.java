@@ -1,5 +1,7 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.decisions.Elector;
+import java.util.stream.Stream;
 import static io.quorate.ledger.FailureCode.ALREADY_VOTED;
 import static io.quorate.ledger.FailureCode.DECISION_CLOSED;
 import static io.quorate.ledger.FailureCode.NOT_IN_ELECTORATE;
@@ -191,8 +193,23 @@ class NamesTest {
         succeed(BOB, bobs);
     }
 
-    @Test
-    void anElectorateWithoutAListIsTheOpenersOwn() {
+    @ParameterizedTest
+@EnumSource(names = {"STAKE", "EFFECTIVE"})
+void anElectorWeighsWhatItsMemberDoesAndNoStakeCountsTwice(Weighting weighting) {
+chain = new LedgerTestChain(LedgerTerms.DEFAULT, Access.MEMBERS, 30, 20, 10);
+Stream.of("alice/ann", "alice/abe", "bob/ben").forEach(this::register);
+
+assertThat(code(ALICE, weighted(weighting, "alice/ann", "alice/abe", "bob/ben"))).isEqualTo("SHARED_WEIGHT");
+succeed(ALICE, weighted(weighting, "alice/ann", "bob/ben"));
+assertThat(chain.decision(RELEASE).orElseThrow().electors()).containsExactly(new Elector("alice/ann", 30), new Elector("bob/ben", 20));
+}
+
+private static Operation weighted(Weighting weighting, String... electors) {
+return new QuorumOperation.OpenDecision(RELEASE, new DecisionRules(new Electorate.Listed(List.of(electors)), QuorumKind.MAJORITY, weighting, BallotRule.withoutDeadline()));
+}
+
+@Test
+void anElectorateWithoutAListIsTheOpenersOwn() {
         chain = chain(LedgerTerms.DEFAULT, Access.OPEN);
         PublicKey ann = register("alice/ann");
         PublicKey ben = register("bob/ben");

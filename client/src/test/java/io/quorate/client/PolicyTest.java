@@ -1,13 +1,10 @@
 package io.quorate.client;
 
-import io.quorate.protocol.types.Staking;
-import io.quorate.protocol.types.Access;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.chain.members.KeyPossession;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Operation;
 import io.quorate.client.Approval.Demand;
 import io.quorate.crypto.hash.Hash;
@@ -35,9 +32,12 @@ import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.nio.charset.StandardCharsets;
@@ -273,36 +273,44 @@ class PolicyTest {
     }
 
     @Test
-void aMemberThatGivesItsElectorANewKeyPassesOnlyAPolicyWithoutKeys() {
-Signer alice = DevelopmentKeys.ALICE.account().signer();
-String topic = "alice/release-7";
-String open = "'electors': ['alice/ann'], 'quorum': 'majority'";
-String pinned = open + ", 'keys': [" + pin("alice/ann", "real") + "]";
-for (String holder : List.of("real", "impostor")) {
-send(chain.transaction(alice, KeyPossession.registerInstance("alice/ann", signer(holder), alice.publicKey(), List.of())));
-}
-send(chain.transaction(alice, new OpenDecision(topic, policy(open).rules(BallotRule.withoutDeadline()))));
-send("impostor", new CastVote("alice/ann", topic, "approve", Optional.empty()));
-// Handing the name back does not hide who voted.
-send(chain.transaction(alice, KeyPossession.registerInstance("alice/ann", signer("later"), alice.publicKey(), List.of())));
-Receipt receipt = chain.receipt("decision", topic);
-PolicyVerifier trusting = new PolicyVerifier(chain.genesis, policy(open));
+    void aMemberThatGivesItsElectorANewKeyPassesOnlyAPolicyWithoutKeys() {
+        Signer alice = DevelopmentKeys.ALICE.account().signer();
+        String topic = "alice/release-7";
+        String open = "'electors': ['alice/ann'], 'quorum': 'majority'";
+        String pinned = open + ", 'keys': [" + pin("alice/ann", "real") + "]";
+        for (String holder : List.of("real", "impostor")) {
+            send(chain.transaction(
+                    alice, KeyPossession.registerInstance("alice/ann", signer(holder), alice.publicKey(), List.of())));
+        }
+        send(chain.transaction(alice, new OpenDecision(topic, policy(open).rules(BallotRule.withoutDeadline()))));
+        send("impostor", new CastVote("alice/ann", topic, "approve", Optional.empty()));
+        // Handing the name back does not hide who voted.
+        send(chain.transaction(
+                alice, KeyPossession.registerInstance("alice/ann", signer("later"), alice.publicKey(), List.of())));
+        Receipt receipt = chain.receipt("decision", topic);
+        PolicyVerifier trusting = new PolicyVerifier(chain.genesis, policy(open));
 
-assertThat(trusting.verify(receipt, topic, "approve")).isInstanceOf(Approval.Approved.class);
-assertThat(unmet(open, receipt)).as("a topic of the same name outside the namespace").isEqualTo(Demand.TOPIC);
-assertThat(new PolicyVerifier(chain.genesis, policy(pinned)).verify(receipt, topic, "approve"))
- .isInstanceOfSatisfying(Approval.NotMet.class, unmet -> assertThat(unmet.reason()).contains(key("impostor")));
-}
+        assertThat(trusting.verify(receipt, topic, "approve")).isInstanceOf(Approval.Approved.class);
+        assertThat(unmet(open, receipt))
+                .as("a topic of the same name outside the namespace")
+                .isEqualTo(Demand.TOPIC);
+        assertThat(new PolicyVerifier(chain.genesis, policy(pinned)).verify(receipt, topic, "approve"))
+                .isInstanceOfSatisfying(
+                        Approval.NotMet.class,
+                        unmet -> assertThat(unmet.reason()).contains(key("impostor")));
+    }
 
-@Test
-void onAChainWithMembersAPolicyHasFullNames() {
-Genesis members = chain.genesis.withStaking(Staking.DEFAULT).withAccess(Access.MEMBERS);
+    @Test
+    void onAChainWithMembersAPolicyHasFullNames() {
+        Genesis members = chain.genesis.withStaking(Staking.DEFAULT).withAccess(Access.MEMBERS);
 
-assertThatIllegalArgumentException().isThrownBy(() -> new PolicyVerifier(members, policy(THREE))).withMessageContaining("an elector");
-}
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new PolicyVerifier(members, policy(THREE)))
+                .withMessageContaining("an elector");
+    }
 
-@Test
-void aPrunedDecisionMeetsOnlyAPolicyWithoutKeysAndNeverOpensAgain() {
+    @Test
+    void aPrunedDecisionMeetsOnlyAPolicyWithoutKeysAndNeverOpensAgain() {
         String pinned = THREE + ", 'keys': [" + pin("ann", "ann") + "]";
         open(THREE);
         votes("ann=approve ben=approve");

@@ -1,7 +1,5 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.decisions.Elector;
-import java.util.stream.Stream;
 import static io.quorate.ledger.FailureCode.ALREADY_VOTED;
 import static io.quorate.ledger.FailureCode.DECISION_CLOSED;
 import static io.quorate.ledger.FailureCode.NOT_IN_ELECTORATE;
@@ -22,6 +20,7 @@ import io.quorate.ledger.ballots.Ballot;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
@@ -36,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -194,22 +194,30 @@ class NamesTest {
     }
 
     @ParameterizedTest
-@EnumSource(names = {"STAKE", "EFFECTIVE"})
-void anElectorWeighsWhatItsMemberDoesAndNoStakeCountsTwice(Weighting weighting) {
-chain = new LedgerTestChain(LedgerTerms.DEFAULT, Access.MEMBERS, 30, 20, 10);
-Stream.of("alice/ann", "alice/abe", "bob/ben").forEach(this::register);
+    @EnumSource(names = {"STAKE", "EFFECTIVE"})
+    void anElectorWeighsWhatItsMemberDoesAndNoStakeCountsTwice(Weighting weighting) {
+        chain = new LedgerTestChain(LedgerTerms.DEFAULT, Access.MEMBERS, 30, 20, 10);
+        Stream.of("alice/ann", "alice/abe", "bob/ben").forEach(this::register);
 
-assertThat(code(ALICE, weighted(weighting, "alice/ann", "alice/abe", "bob/ben"))).isEqualTo("SHARED_WEIGHT");
-succeed(ALICE, weighted(weighting, "alice/ann", "bob/ben"));
-assertThat(chain.decision(RELEASE).orElseThrow().electors()).containsExactly(new Elector("alice/ann", 30), new Elector("bob/ben", 20));
-}
+        assertThat(code(ALICE, weighted(weighting, "alice/ann", "alice/abe", "bob/ben")))
+                .isEqualTo("SHARED_WEIGHT");
+        succeed(ALICE, weighted(weighting, "alice/ann", "bob/ben"));
+        assertThat(chain.decision(RELEASE).orElseThrow().electors())
+                .containsExactly(new Elector("alice/ann", 30), new Elector("bob/ben", 20));
+    }
 
-private static Operation weighted(Weighting weighting, String... electors) {
-return new QuorumOperation.OpenDecision(RELEASE, new DecisionRules(new Electorate.Listed(List.of(electors)), QuorumKind.MAJORITY, weighting, BallotRule.withoutDeadline()));
-}
+    private static Operation weighted(Weighting weighting, String... electors) {
+        return new QuorumOperation.OpenDecision(
+                RELEASE,
+                new DecisionRules(
+                        new Electorate.Listed(List.of(electors)),
+                        QuorumKind.MAJORITY,
+                        weighting,
+                        BallotRule.withoutDeadline()));
+    }
 
-@Test
-void anElectorateWithoutAListIsTheOpenersOwn() {
+    @Test
+    void anElectorateWithoutAListIsTheOpenersOwn() {
         chain = chain(LedgerTerms.DEFAULT, Access.OPEN);
         PublicKey ann = register("alice/ann");
         PublicKey ben = register("bob/ben");

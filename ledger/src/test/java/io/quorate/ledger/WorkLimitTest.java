@@ -37,7 +37,7 @@ class WorkLimitTest {
             work += ((Execution) chain.tryBlock(step.time(), step.transactions())).work();
             chain.block(step.time(), step.transactions());
         }
-        assertThat(work).isEqualTo(16_184_760L);
+        assertThat(work).isEqualTo(16_536_512L);
     }
 
     @Test

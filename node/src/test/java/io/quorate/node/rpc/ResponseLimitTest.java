@@ -63,7 +63,9 @@ class ResponseLimitTest {
                     rpc,
                     "system.quorum.open",
                     object().put("decision", "d")
-                            .put("ballot", "secret").put("quorum", "plurality").put("totalInstances", MANY)
+                            .put("ballot", "secret")
+                            .put("quorum", "plurality")
+                            .put("totalInstances", MANY)
                             .put("commitDeadlineMillis", now + 600_000)
                             .put("revealDeadlineMillis", now + 6_000_000));
             for (int i = 0; i < MANY; i++) {

@@ -19,6 +19,7 @@ async function open(executablePath, profile, url) {
   const context = await chromium.launchPersistentContext(profile, {
     executablePath,
     chromiumSandbox: false,
+    ignoreHTTPSErrors: true, // the tests' own certificate authority
     args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
       '--disable-component-update', '--disable-sync'],
     viewport: { width: 1280, height: 900 },

@@ -1,7 +1,7 @@
 'use strict';
 // The dashboard of a node that wants a token: node token.js URL CHROMIUM PROFILE TOKEN
 const assert = require('node:assert/strict');
-const { open, until, untilSays, run } = require('./browser.js');
+const { ask, open, until, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile, token] = process.argv.slice(2);
 
@@ -41,5 +41,10 @@ run(async () => {
   // A browser itself complains of what is refused.
   assert.deepEqual(complaints.filter((text) => !/Authentication failed|status of 401/.test(text)), []);
   assert.deepEqual(elsewhere, []);
+
+  await page.bringToFront();
+  await untilSays(page, '#link', 'live');
+  await ask('revoke the token');
+  await page.locator('#token-text').waitFor();
   await context.close();
 });

@@ -61,14 +61,16 @@ final class BrowserScript implements AutoCloseable {
 
     /** Starts a script on a node's dashboard, with a new browser profile. */
     static BrowserScript start(Path directory, String script, Member node, String... more) throws IOException {
+        return start(directory, script, "http://127.0.0.1:" + node.rpc() + "/", more);
+    }
+
+    static BrowserScript start(Path directory, String script, String url, String... more) throws IOException {
         Path chromium = Programs.require("chromium", "apt-get install --no-install-recommends chromium");
         Path runner = Programs.require("node", "apt-get install nodejs");
         Path home = Files.createTempDirectory(directory, "browser");
         List<String> command = new ArrayList<>(List.of(
                 runner.toString(),
-                directory.resolve(script).toString(),
-                "http://127.0.0.1:" + node.rpc() + "/",
-                chromium.toString(),
+                directory.resolve(script).toString(), url, chromium.toString(),
                 home.resolve("profile").toString()));
         command.addAll(List.of(more));
         Path err = home.resolve("err");

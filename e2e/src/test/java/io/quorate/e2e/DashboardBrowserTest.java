@@ -1,11 +1,14 @@
 package io.quorate.e2e;
 
+import io.quorate.node.http.TestAuthority;
+import io.quorate.cli.CommandResult;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -82,10 +85,17 @@ class DashboardBrowserTest {
     }
 
     @Test
-    void theDashboardAsksForTheTokenAndKeepsItInItsTab(@TempDir Path directory) throws Exception {
-        try (DevNode node = DevNode.start(directory, "--rpc-behind-proxy")) {
-            String secret = OperatorTokens.of(node.member().rpc()).orElseThrow();
-            try (BrowserScript script = BrowserScript.start(installed, "token.js", node.member(), secret)) {
+    void behindNginxTheDashboardAsksForATokenAndKeepsItInItsTabUntilItIsRevoked(@TempDir Path directory) throws Exception {
+        Path token = directory.resolve("token");
+        try (DevNode node = DevNode.start(directory, "--rpc-behind-proxy");
+                Nginx nginx = Nginx.start(directory, new TestAuthority(directory, "ca").issue("EC"), node.member().rpc())) {
+            CommandResult created = CommandResult.of("token", "create", "viewer", "--scope=read", "--out=" + token, "--rpc=" + node.client().url());
+            assertThat(created.status()).as(created.toString()).isZero();
+            String secret = Files.readString(token).strip();
+            try (BrowserScript script = BrowserScript.start(installed, "token.js", nginx.url(), secret)) {
+                script.awaitRequest("revoke the token");
+                node.client().result("token.revoke", Map.of("name", "viewer"));
+                script.done();
                 script.awaitSuccess();
             }
             assertThat(node.process().out()).doesNotContain(secret);

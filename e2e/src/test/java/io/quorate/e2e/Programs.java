@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 final class Programs {
     private Programs() {}
 
-    /** Finds a program on the PATH, or fails the test with the command that installs it. */
+    /** Finds a program on the PATH or among the servers, or fails the test with the command that installs it. */
     static Path require(String name, String install) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+        return Stream.of((System.getenv().getOrDefault("PATH", "") + ":/usr/sbin").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable)
                 .findFirst()

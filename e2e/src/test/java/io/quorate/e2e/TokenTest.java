@@ -2,34 +2,121 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.CommandResult;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.http.TestAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a node that requires a bearer token from every caller (operations.md, HTTP). */
+/** Commands with tokens, against a node with its own TLS and against one behind nginx (rpc-access.md, Tokens). */
+@Timeout(600) // the gates have no timeout of their own, so one that retried would never end
 class TokenTest {
-    @Test
-    void theNodeCreatesATokenAndRequiresItForEveryCall(@TempDir Path directory) throws Exception {
-        Shell shell = Shell.in(directory);
-        Path token = directory.resolve("token");
-        try (DevNode node = DevNode.start(directory, "--rpc-token-file", token.toString())) {
-            Rpc client = node.client();
-            assertThat(client.post(Rpc.body("chain.head", Map.of())).status()).isEqualTo(401);
-            String made = Files.readString(token).strip();
-            assertThat(node.process().out()).doesNotContain(made);
+    private static final int GATE_FAILED = 4;
+    private static final String GATE = "gate release --expect approve --any-rules";
 
-            String quorate = "quorate register guarded --rpc " + client.url();
-            Programs.Ran without = shell.run(quorate);
-            assertThat(without.status()).isEqualTo(1);
-            assertThat(without.err()).contains("pass a token with --rpc-token-file");
-            Programs.Ran with = shell.run(quorate + " --rpc-token-file token");
-            assertThat(with.status()).as(with.toString()).isZero();
-            assertThat(with.out()).contains("registered guarded");
-            Programs.Ran receipt =
-                    shell.run("quorate receipt --key nothing --rpc-token-file token --rpc " + client.url());
-            assertThat(receipt.status()).as(receipt.toString()).isZero();
+    @TempDir
+    Path directory;
+
+    private final List<String> printed = new ArrayList<>();
+
+    private CommandResult run(String line) {
+        CommandResult result = CommandResult.of(line.split(" "));
+        printed.add(result.out() + result.err());
+        return result;
+    }
+
+    private String succeed(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as("%s: %s", line, result).isZero();
+        return result.out();
+    }
+
+    private String fail(int status, String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as("%s: %s", line, result).isEqualTo(status);
+        return result.err();
+    }
+
+    @Test
+    void behindNginxACiJobVotesAsItsInstanceAndCanDoNothingElse() throws Exception {
+        TestAuthority authority = new TestAuthority(directory, "ca");
+        Path token = directory.resolve("ci.token");
+        try (DevNode node = DevNode.start(directory, "--rpc-behind-proxy", "--rpc-hosts", "node.example.org");
+                Nginx nginx = Nginx.start(directory, authority.issue("EC"), node.member().rpc())) {
+            String operator = " --rpc " + node.client().url();
+            succeed("register ci" + operator);
+            succeed("register security" + operator);
+            succeed("token create ci --scope vote:ci --out " + token + operator);
+            Path unused = directory.resolve("unused.token");
+            assertThat(fail(1, "token create ci --scope read --out " + unused + operator)).contains("exists");
+            assertThat(unused).doesNotExist();
+            assertThat(succeed("token list" + operator)).containsPattern("ci +\\S+ +operator +vote:ci");
+            String secret = Files.readString(token).strip();
+
+            String anybody = " --rpc " + nginx.url() + " --rpc-ca-file " + authority.file();
+            String job = anybody + " --rpc-token-file " + token;
+            String vote = "vote --decision release --value approve --instance ";
+            succeed(vote + "ci" + job);
+            assertThat(fail(1, vote + "security" + job)).contains("permission denied", "vote:security");
+            assertThat(fail(1, "kv put k v" + job)).contains("requires the scope admin");
+            assertThat(fail(1, "token create mine --scope admin --out " + unused + job)).contains("permission denied");
+            Programs.Ran shell = Shell.in(directory)
+                    .run("QUORATE_RPC_TOKEN=$(cat ci.token) quorate token list" + anybody + " || true\n"
+                            + "curl -sS --cacert ca.pem --connect-to ::127.0.0.1: -H \"Authorization: Bearer $(cat ci.token)\""
+                            + " https://node.example.org:" + nginx.port()
+                            + " -d '{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"chain.head\"}'");
+            assertThat(shell.err()).contains("token \"ci\" lacks");
+            assertThat(shell.out()).contains("\"height\"");
+
+            assertThat(fail(GATE_FAILED, GATE + anybody)).contains("authentication failed (HTTP 401)", "--rpc-token-file");
+            assertThat(fail(GATE_FAILED, GATE + " --rpc " + nginx.url()))
+                    .contains("certificate verification failed", "--rpc-ca-file");
+            assertThat(fail(GATE_FAILED, GATE + job.replace("https:", "http:"))).contains("TLS is required");
+            assertThat(fail(2, GATE + anybody + " --rpc-token-file " + secret)).contains("not the token itself");
+            succeed("token revoke ci" + operator);
+            assertThat(fail(GATE_FAILED, GATE + job)).contains("invalid token");
+
+            node.process().kill();
+            assertThat(fail(1, "status" + job)).contains("the proxy got no response from the node", "HTTP 502");
+            printed.add(node.process().toString());
+            assertThat(printed).noneMatch(text -> text.contains(secret));
+        }
+    }
+
+    @Test
+    void aNodeServesTlsToCommandsAndBenchAndFollowsARenewal() throws Exception {
+        TestAuthority authority = new TestAuthority(directory, "ca");
+        NodeConfig.Tls tls = authority.issue("EC");
+        Path token = directory.resolve("bench.token");
+        try (DevNode node = DevNode.start(
+                directory,
+                "--rpc-behind-proxy", // so that this development node trusts no address
+                "--rpc-tls-cert=" + tls.certificate(),
+                "--rpc-tls-key=" + tls.key())) {
+            succeed("token create bench --scope submit --out " + token + " --rpc " + node.client().url());
+            String url = " --rpc https://localhost:" + node.member().rpc();
+            String trust = " --rpc-ca-file " + authority.file();
+            String bench = "bench --duration 1s --warmup 0s" + url;
+
+            succeed(bench + trust + " --rpc-token-file " + token);
+            assertThat(fail(1, bench)).contains("CERTIFICATE_NOT_VERIFIED", "--rpc-ca-file");
+            assertThat(fail(1, bench.replace("localhost", "127.0.0.1") + trust)).contains("CERTIFICATE_NOT_VERIFIED");
+            succeed("token revoke bench" + url + trust);
+            assertThat(fail(1, bench + trust + " --rpc-token-file " + token)).contains("HTTP_401", "--rpc-token-file");
+
+            TestAuthority next = new TestAuthority(directory, "next");
+            next.issue("RSA");
+            Await.until(
+                    "the new certificate",
+                    node.process()::toString,
+                    () -> node.process().out().contains("reloaded the TLS certificate"));
+            succeed("status" + url + " --rpc-ca-file " + next.file());
+            assertThat(fail(1, "status" + url + trust)).contains("certificate verification failed");
         }
     }
 }

@@ -159,6 +159,30 @@ class DecisionWaitTest {
     }
 
     @Test
+    void aFailedAuthenticationIsNotRetried() {
+        status = 401;
+        answer = "invalid token";
+
+        assertThatThrownBy(() -> await(Duration.ofHours(2)))
+                .isInstanceOf(OperatorException.class)
+                .hasMessageContainingAll("authentication failed (HTTP 401)", "--rpc-token-file");
+        assertThat(now).isZero();
+    }
+
+    @Test
+    void aProxyWhoseNodeRestartsIsNamedAndWaitedFor() throws Exception {
+        status = 502;
+        answer = "<html>Bad Gateway</html>";
+        next.add(() -> {
+            status = 200;
+            answer = decision("DECIDED", "approve");
+        });
+
+        assertThat(await(Duration.ofHours(2)).decided("approve")).isTrue();
+        assertThat(progress).singleElement().asString().contains("the proxy got no response from the node");
+    }
+
+    @Test
     void aQuestionThatIsAlwaysRefusedIsNotRepeated() {
         answer = error(-32602, "decision: too long");
 

@@ -70,7 +70,9 @@ final class BrowserScript implements AutoCloseable {
         Path home = Files.createTempDirectory(directory, "browser");
         List<String> command = new ArrayList<>(List.of(
                 runner.toString(),
-                directory.resolve(script).toString(), url, chromium.toString(),
+                directory.resolve(script).toString(),
+                url,
+                chromium.toString(),
                 home.resolve("profile").toString()));
         command.addAll(List.of(more));
         Path err = home.resolve("err");

@@ -1,13 +1,13 @@
 package io.quorate.e2e;
 
-import io.quorate.node.http.TestAuthority;
-import io.quorate.cli.CommandResult;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.CommandResult;
+import io.quorate.node.http.TestAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,11 +85,21 @@ class DashboardBrowserTest {
     }
 
     @Test
-    void behindNginxTheDashboardAsksForATokenAndKeepsItInItsTabUntilItIsRevoked(@TempDir Path directory) throws Exception {
+    void behindNginxTheDashboardAsksForATokenAndKeepsItInItsTabUntilItIsRevoked(@TempDir Path directory)
+            throws Exception {
         Path token = directory.resolve("token");
         try (DevNode node = DevNode.start(directory, "--rpc-behind-proxy");
-                Nginx nginx = Nginx.start(directory, new TestAuthority(directory, "ca").issue("EC"), node.member().rpc())) {
-            CommandResult created = CommandResult.of("token", "create", "viewer", "--scope=read", "--out=" + token, "--rpc=" + node.client().url());
+                Nginx nginx = Nginx.start(
+                        directory,
+                        new TestAuthority(directory, "ca").issue("EC"),
+                        node.member().rpc())) {
+            CommandResult created = CommandResult.of(
+                    "token",
+                    "create",
+                    "viewer",
+                    "--scope=read",
+                    "--out=" + token,
+                    "--rpc=" + node.client().url());
             assertThat(created.status()).as(created.toString()).isZero();
             String secret = Files.readString(token).strip();
             try (BrowserScript script = BrowserScript.start(installed, "token.js", nginx.url(), secret)) {

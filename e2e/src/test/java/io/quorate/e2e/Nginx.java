@@ -32,7 +32,8 @@ record Nginx(Process process, int port) implements AutoCloseable {
                         + temporary + example + "}\n");
         Path log = directory.resolve("nginx.log");
         Nginx nginx = new Nginx(
-                new ProcessBuilder(program.toString(), "-e", "stderr", "-p", directory.toString(), "-c", config.toString())
+                new ProcessBuilder(
+                                program.toString(), "-e", "stderr", "-p", directory.toString(), "-c", config.toString())
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile())
                         .start(),

@@ -2,7 +2,9 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.CommandResult;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,19 @@ class OperatorTest {
             Programs.Ran withToken = other.run(anotherUser + "quorate kv put k v --rpc " + client.url()
                     + " --rpc-token-file " + machine.resolve("data/rpc-token"));
             assertThat(withToken.status()).as(withToken.toString()).isZero();
+
+            Path token = directory.resolve("ci.token");
+            CommandResult created = CommandResult.of(
+                    "token", "create", "ci", "--scope=vote:mine", "--out=" + token, "--rpc=" + client.url());
+            assertThat(created.out()).as(created.toString()).contains("(vote:validator-1/mine)");
+            Rpc job = client.with(Optional.of(Files.readString(token).strip()));
+            job.result("system.quorum.vote", Map.of("instanceId", "mine", "decision", "release", "value", "yes"));
+            assertThat(job.answer(
+                                    "system.quorum.vote",
+                                    Map.of("instanceId", "other", "decision", "release", "value", "yes"))
+                            .at("/error/data/scope")
+                            .asText())
+                    .isEqualTo("vote:validator-1/other");
         }
     }
 

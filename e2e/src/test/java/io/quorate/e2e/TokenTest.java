@@ -47,13 +47,15 @@ class TokenTest {
         TestAuthority authority = new TestAuthority(directory, "ca");
         Path token = directory.resolve("ci.token");
         try (DevNode node = DevNode.start(directory, "--rpc-behind-proxy", "--rpc-hosts", "node.example.org");
-                Nginx nginx = Nginx.start(directory, authority.issue("EC"), node.member().rpc())) {
+                Nginx nginx = Nginx.start(
+                        directory, authority.issue("EC"), node.member().rpc())) {
             String operator = " --rpc " + node.client().url();
             succeed("register ci" + operator);
             succeed("register security" + operator);
             succeed("token create ci --scope vote:ci --out " + token + operator);
             Path unused = directory.resolve("unused.token");
-            assertThat(fail(1, "token create ci --scope read --out " + unused + operator)).contains("exists");
+            assertThat(fail(1, "token create ci --scope read --out " + unused + operator))
+                    .contains("exists");
             assertThat(unused).doesNotExist();
             assertThat(succeed("token list" + operator)).containsPattern("ci +\\S+ +operator +vote:ci");
             String secret = Files.readString(token).strip();
@@ -64,7 +66,8 @@ class TokenTest {
             succeed(vote + "ci" + job);
             assertThat(fail(1, vote + "security" + job)).contains("permission denied", "vote:security");
             assertThat(fail(1, "kv put k v" + job)).contains("requires the scope admin");
-            assertThat(fail(1, "token create mine --scope admin --out " + unused + job)).contains("permission denied");
+            assertThat(fail(1, "token create mine --scope admin --out " + unused + job))
+                    .contains("permission denied");
             Programs.Ran shell = Shell.in(directory)
                     .run("QUORATE_RPC_TOKEN=$(cat ci.token) quorate token list" + anybody + " || true\n"
                             + "curl -sS --cacert ca.pem --connect-to ::127.0.0.1: -H \"Authorization: Bearer $(cat ci.token)\""
@@ -73,7 +76,8 @@ class TokenTest {
             assertThat(shell.err()).contains("token \"ci\" lacks");
             assertThat(shell.out()).contains("\"height\"");
 
-            assertThat(fail(GATE_FAILED, GATE + anybody)).contains("authentication failed (HTTP 401)", "--rpc-token-file");
+            assertThat(fail(GATE_FAILED, GATE + anybody))
+                    .contains("authentication failed (HTTP 401)", "--rpc-token-file");
             assertThat(fail(GATE_FAILED, GATE + " --rpc " + nginx.url()))
                     .contains("certificate verification failed", "--rpc-ca-file");
             assertThat(fail(GATE_FAILED, GATE + job.replace("https:", "http:"))).contains("TLS is required");
@@ -98,7 +102,8 @@ class TokenTest {
                 "--rpc-behind-proxy", // so that this development node trusts no address
                 "--rpc-tls-cert=" + tls.certificate(),
                 "--rpc-tls-key=" + tls.key())) {
-            succeed("token create bench --scope submit --out " + token + " --rpc " + node.client().url());
+            succeed("token create bench --scope submit --out " + token + " --rpc "
+                    + node.client().url());
             String url = " --rpc https://localhost:" + node.member().rpc();
             String trust = " --rpc-ca-file " + authority.file();
             String bench = "bench --duration 1s --warmup 0s" + url;

@@ -37,13 +37,17 @@ class CredentialsTest {
     @Test
     void anotherMachineGetsOnlyATokenThatTheUserGave() {
         assertThat(Credentials.DEFAULT.at(URL + ":9944").token().get()).isEmpty();
-        assertThat(Credentials.of(Optional.empty(), Optional.empty(), ENVIRONMENT).at(URL).token().get())
+        assertThat(Credentials.of(Optional.empty(), Optional.empty(), ENVIRONMENT)
+                        .at(URL)
+                        .token()
+                        .get())
                 .contains("from-the-variable");
     }
 
     @Test
     void errorsSayWhatIsWrongAndShowNoSecret() throws Exception {
-        assertThatThrownBy(() -> Credentials.of(Optional.empty(), Optional.empty(), Map.of("QUORATE_RPC_TOKEN", "my secret")))
+        assertThatThrownBy(() ->
+                        Credentials.of(Optional.empty(), Optional.empty(), Map.of("QUORATE_RPC_TOKEN", "my secret")))
                 .hasMessageStartingWith("QUORATE_RPC_TOKEN is not a token")
                 .hasMessageNotContaining("my secret");
         assertThatThrownBy(() -> Credentials.DEFAULT.at("ftp://me:secret@host"))

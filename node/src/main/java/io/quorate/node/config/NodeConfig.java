@@ -311,7 +311,7 @@ public record NodeConfig(
         return external ? new InetSocketAddress(port) : new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
-    /** members.md, Connections and callers: RPC beyond loopback needs TLS, or the word that a proxy provides it. */
+    /** rpc-access.md, TLS: RPC beyond loopback needs TLS, or the word that a proxy provides it. */
     private static Optional<Tls> tls(Settings settings, List<String> problems) {
         Optional<Path> certificate = settings.find(Setting.RPC_TLS_CERT);
         Optional<Path> key = settings.find(Setting.RPC_TLS_KEY);

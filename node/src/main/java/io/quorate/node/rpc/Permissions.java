@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Checks a call against its caller's scopes, before its method runs (members.md, Connections and callers).
+ * Checks a call against its caller's scopes, before its method runs (rpc-access.md, Scopes).
  *
  * @param fullName completes the name of an instance, as the methods do
  */

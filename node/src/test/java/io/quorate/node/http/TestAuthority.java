@@ -69,10 +69,12 @@ public final class TestAuthority {
         NodeConfig.Tls files = new NodeConfig.Tls(directory.resolve("cert.pem"), directory.resolve("key.pem"));
         Files.writeString(
                 files.certificate(),
-                certificate("node", server.getPublic(), Extension.create(Extension.subjectAlternativeName, false, names)));
+                certificate(
+                        "node", server.getPublic(), Extension.create(Extension.subjectAlternativeName, false, names)));
         Files.deleteIfExists(files.key());
         PrivateFile.write(
-                files.key(), pem("PRIVATE KEY", server.getPrivate().getEncoded()).getBytes(StandardCharsets.US_ASCII));
+                files.key(),
+                pem("PRIVATE KEY", server.getPrivate().getEncoded()).getBytes(StandardCharsets.US_ASCII));
         return files;
     }
 

@@ -68,7 +68,8 @@ class TokenScopesTest {
         Set<String> allowed = new TreeSet<>();
         for (JsonNode method : call(OPERATOR, "rpc.discover", "[]").at("/result/methods")) {
             String name = method.get("name").textValue();
-            int code = call(token, name, "{'noSuchParameter':1}").at("/error/code").intValue();
+            int code =
+                    call(token, name, "{'noSuchParameter':1}").at("/error/code").intValue();
             assertThat(code).as(name).isIn(DENIED, -32602);
             if (code != DENIED) {
                 allowed.add(name);
@@ -87,7 +88,8 @@ class TokenScopesTest {
         Set<String> reads = allowedMethods("reader");
         assertThat(reads)
                 .contains("chain.head", "system.get_state", "chain.receipt", "subscribe", "tx.wait")
-                .doesNotContain("system.register", "system.quorum.open", "kv.put", "module.call", "net.addPeer", "net.ban")
+                .doesNotContain(
+                        "system.register", "system.quorum.open", "kv.put", "module.call", "net.addPeer", "net.ban")
                 .noneMatch(name -> name.startsWith("token.") || name.startsWith("node.") || name.endsWith(".submit"));
         Set<String> submits = allowedMethods("writer");
         assertThat(submits.containsAll(reads) && submits.removeAll(reads)).isTrue();
@@ -97,7 +99,9 @@ class TokenScopesTest {
         assertThat(votes)
                 .containsExactly(
                         "system.batch.process", "system.quorum.commit", "system.quorum.reveal", "system.quorum.vote");
-        assertThat(allowedMethods("root")).hasSize(call("root", "rpc.discover", "[]").at("/result/methods").size());
+        assertThat(allowedMethods("root"))
+                .hasSize(
+                        call("root", "rpc.discover", "[]").at("/result/methods").size());
     }
 
     @Test
@@ -139,7 +143,8 @@ class TokenScopesTest {
             assertThat(leaked.call("kv.put", "['k','v']").at("/error/code").intValue())
                     .isEqualTo(DENIED);
 
-            assertThat(call(OPERATOR, "token.revoke", "['leaked']").has("result")).isTrue();
+            assertThat(call(OPERATOR, "token.revoke", "['leaked']").has("result"))
+                    .isTrue();
 
             assertThat(post("leaked", "chain.head", "[]").statusCode()).isEqualTo(401);
             assertThat(leaked.awaitClose()).isEqualTo(1008);

@@ -1,5 +1,5 @@
 /**
- * Scopes and tokens: what a caller of the RPC may do (members.md, Connections and callers).
+ * Scopes and tokens: what a caller of the RPC may do (rpc-access.md, Scopes).
  *
  * <p>The node keeps only the hash of a token's secret. May depend on {@code node.config} and on the modules below.
  */

@@ -110,7 +110,9 @@ class TlsFilesTest {
                             })
                     .join();
             for (int round = 0; round < 2; round++) {
-                socket.sendText(" ".repeat(100_000) + "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"rpc.discover\"}", true)
+                socket.sendText(
+                                " ".repeat(100_000) + "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"rpc.discover\"}",
+                                true)
                         .join();
                 assertThat(ends.poll(1, TimeUnit.MINUTES)).contains("\"openrpc\"");
                 authority.issue("EC");

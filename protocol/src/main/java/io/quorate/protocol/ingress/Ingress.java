@@ -97,7 +97,7 @@ public final class Ingress {
 
     /**
      * This ingress for a chain. On one of members, a transaction whose sender has no right is dropped before its signature
-     * is checked. That is no fault of the peer, as either node may be behind (members.md, Members and keys).
+     * is checked. That is no fault of the peer, as either node may be behind (consensus.md, Mempool).
      */
     public Ingress checking(Access access, TransactionCheck senders) {
         return access == Access.MEMBERS ? new Ingress(verifier, replica, held, Optional.of(senders)) : this;

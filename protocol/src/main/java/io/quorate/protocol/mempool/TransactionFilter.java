@@ -21,7 +21,7 @@ public record TransactionFilter(Application application, BlockStore store) {
 
     /**
      * Why the mempool would refuse a transaction whatever its signature, such as its expiry or its sender's lack of a
-     * right (members.md, Members and keys). Empty for one of another chain, which the verifier rejects as that.
+     * right (consensus.md, Mempool). Empty for one of another chain, which the verifier rejects as that.
      *
      * @param now this node's clock
      */

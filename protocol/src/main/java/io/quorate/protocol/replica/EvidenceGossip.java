@@ -160,7 +160,7 @@ final class EvidenceGossip {
         }
         List<Evidence> due = pool.due(state.self(), state.epoch().set().size());
         BlockTime time = BlockTime.max(state.head().header().time(), now);
-        // members.md, Members and keys: a node without a registered key only gossips evidence
+        // consensus.md, Evidence: a node without a registered key only gossips evidence
         List<Transaction> own = due.stream()
                 .map(evidence -> transaction(replicaPorts.account().get(), evidence, time))
                 .filter(transaction -> !transactions.isSenderRefused(transaction))

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A replica on a chain of members: members.md, Members and keys. */
+/** A replica on a chain of members: consensus.md, Mempool. */
 class SenderRightsTest {
     private static final Signer ACME = TestChain.signer(70);
     private static final Signer BOLT = TestChain.signer(71);

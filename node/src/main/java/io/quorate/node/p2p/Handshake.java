@@ -63,6 +63,12 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private @Nullable PeerId remote;
     private @Nullable Hello hello;
     private Optional<PublicKey> provenKey = Optional.empty();
+    /**
+     * A refusal that waits for the peer's accept. If that met a closed socket, the reset could overtake the refusal, which
+     * tells the peer how to be admitted.
+     */
+    private Optional<Refusal> deferred = Optional.empty();
+
     private boolean ended;
     private @Nullable Future<?> timeout;
 
@@ -199,18 +205,24 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 .or(() -> environment
                         .peerTable()
                         .refusal(peer, inbound(), theirs, ctx.channel().remoteAddress()));
-        if (refusal.isPresent()) {
-            refuse(ctx, refusal.get());
-            return;
-        }
         hello = theirs;
-        write(ctx, FrameKind.ACCEPT, new byte[0]);
+        if (refusal.isEmpty()) {
+            write(ctx, FrameKind.ACCEPT, new byte[0]);
+        } else if (inbound() && outcome(refusal.get()) == Outcome.NOT_ADMITTED) {
+            deferred = refusal;
+        } else {
+            refuse(ctx, refusal.get());
+        }
     }
 
     private void accepted(ChannelHandlerContext ctx, PeerId peer) {
         Hello theirs = hello;
         if (theirs == null) {
             throw new IllegalArgumentException("an accept without a hello");
+        }
+        if (deferred.isPresent()) {
+            refuse(ctx, deferred.get());
+            return;
         }
         PeerConnection connection =
                 new PeerConnection(environment, peer, ctx.channel(), address, inbound(), theirs, provenKey);

@@ -65,7 +65,10 @@ class ClosedNetworkTest {
         TestPeer member = start(1, closed(true, 1));
         TestPeer unknown = dialling(member, 2, AdmissionPolicy.OPEN);
 
-        unknown.awaitNth(5, Event.Refused.class, refused -> refused.reason().contains("quorate member add-key"));
+        unknown.awaitNth(10, Event.Refused.class, any -> true);
+        assertThat(unknown.events())
+                .allMatch(event -> event instanceof Event.Refused refused
+                        && refused.reason().contains("quorate member add-key"));
         assertThat(member.events()).allMatch(Event.Refused.class::isInstance);
 
         member.network().admit(closed(true, 1, 2));

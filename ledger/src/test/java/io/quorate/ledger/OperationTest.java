@@ -208,7 +208,7 @@ class OperationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a b", "ä", "a/b", "a\n", "a:", "\uD83D\uDE80"})
+    @ValueSource(strings = {"", "a b", "ä", "a/", "/b", "a/b/c", "a b/c", "a\n", "a:", "\uD83D\uDE80"})
     void instanceIdsWithOtherCharactersAreRefused(String id) {
         assertThatIllegalArgumentException().isThrownBy(() -> new RegisterInstance(id));
         assertThatIllegalArgumentException().isThrownBy(() -> new CastVote(id, "t", "v", Optional.empty()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.rpc.CounterNode;
 import io.quorate.protocol.types.Access;
 import java.io.IOException;
@@ -160,6 +161,26 @@ class NamesCommandsTest {
         assertThat(error(vote)).contains("is revoked");
         assertThat(error("register ben")).contains("is revoked", "--new-key");
         assertThat(output("vote --instance cleo --decision budget --value yes")).contains("decided: \"yes\"");
+    }
+
+    @Test
+    void anOperatorRegistersAKeyThatItNeverSees() {
+        String owner = DevelopmentKeys.ALICE.account().publicKey().toHex();
+        for (String member : List.of("alice", "bob")) {
+            CommandResult proved = CommandResult.of(
+                    "member",
+                    "prove-key",
+                    "--key=" + directory.resolve("keystore/me.json"),
+                    "--role=instance",
+                    "--member=" + member,
+                    "--owner=" + owner,
+                    "--out=" + directory.resolve(member + ".json"));
+            assertThat(proved.status()).as(proved.err()).isZero();
+        }
+
+        assertThat(error("register fay --proof DIR/bob.json")).contains("the proof is for member bob");
+        assertThat(output("register fay --prefix fay- --proof DIR/alice.json")).startsWith("registered alice/fay");
+        assertThat(output("kv put fay-1 v KEY")).contains("\"alice/fay-1\"");
     }
 
     @Test

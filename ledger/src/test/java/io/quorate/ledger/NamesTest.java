@@ -12,7 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.governance.InstanceRules;
 import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.TableKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
@@ -28,6 +30,7 @@ import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.port.Application.Outcome;
+import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.TransactionResult;
@@ -301,6 +304,22 @@ class NamesTest {
         succeed(ci, delete("alice/build/1"));
         succeed(ALICE, delete("alice/status"), delete("alice/budget"));
         assertThat(chain.queries().usage("alice")).isEqualTo(Usage.NONE);
+    }
+
+    @Test
+    void aNewMemberTakesOverTheKeysThatAGuestWroteInItsNamespace() {
+        chain = chain(LedgerTerms.DEFAULT, Access.OPEN);
+        // The guest writes while the state has no such member yet.
+        StateKey entry = TableKeys.of(Members.MEMBERS, "bob");
+        byte[] member = chain.entries().remove(entry);
+        succeed(GUEST, put("bob/a", "guest"), put("bob/b", "guest"));
+        chain.entries().put(entry, member);
+
+        assertThat(chain.fail(GUEST, put("bob/a", "again"))).isEqualTo(NOT_OWNER);
+        succeed(BOB, put("bob/a", "v"), delete("bob/b"));
+        assertThat(chain.queries().usage(GUEST)).isEqualTo(Usage.NONE);
+        assertThat(chain.queries().usage("bob")).isEqualTo(new Usage(0, 0, 1, "bob/a".length() + 1));
+        assertThat(chain.queries().summary().keys()).isOne();
     }
 
     @Test

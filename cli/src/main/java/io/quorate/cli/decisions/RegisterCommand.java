@@ -1,26 +1,26 @@
 package io.quorate.cli.decisions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Identity;
 import io.quorate.api.rpc.LedgerAnswers.Registered;
-import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.GovernanceProto.NewKey;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.cli.options.KeyProofFile;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.AccountClient;
 import io.quorate.cli.transactions.SigningOptions;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Access;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +42,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  quorate register sensor-1",
             "  quorate register ci --key keystore/ci.json --prefix release- --chain genesis.json",
+            "  quorate register ann --proof ann-proof.json",
             "  quorate register sensor-1 --new-key"
         })
 public final class RegisterCommand extends ClientCommand<Registered> {
@@ -62,6 +63,12 @@ public final class RegisterCommand extends ClientCommand<Registered> {
             description = "Give a registered instance a new key, and revoke the old one. It keeps its votes.")
     private boolean newKey;
 
+    @Option(
+            names = "--proof",
+            paramLabel = "FILE",
+            description = "Register somebody else's key, by the file of quorate member prove-key --role instance.")
+    private Optional<Path> proofFile = Optional.empty();
+
     @Mixin
     private final SigningOptions signing = new SigningOptions();
 
@@ -79,6 +86,15 @@ public final class RegisterCommand extends ClientCommand<Registered> {
             parameters.put("newKey", true);
         }
         Optional<AccountClient> account = signing.account(client, terminal);
+        if (proofFile.isPresent()) {
+            if (account.isPresent()) {
+                throw OperatorException.usage("--proof and --key are mutually exclusive");
+            }
+            addProof(
+                    KeyProofFile.read(proofFile.get(), Role.INSTANCE),
+                    client.call("system.identity", Identity.class),
+                    parameters);
+        }
         if (account.isEmpty()) {
             return client.call("system.register", parameters, Registered.class);
         }
@@ -99,20 +115,28 @@ public final class RegisterCommand extends ClientCommand<Registered> {
     /** The key only proves its possession; the node's operator key sends the transaction. */
     private Registered registerOwnKey(AccountClient account, Identity operator, ObjectNode parameters)
             throws InterruptedException {
-        PublicKey owner = operator.ownerKey()
-                .orElseThrow(
-                        () -> OperatorException.failure(
-                                "this node has no member's operator key, so it cannot register an instance: pass a node of your member with --rpc"));
         String name = Namespace.of(operator).complete(instance);
         Signer key = account.account();
-        ByteString proof = KeyPossession.prove(key, Names.member(name).orElseThrow(), owner, Role.INSTANCE);
-        parameters
-                .put("instanceId", name)
-                .put("publicKey", key.publicKey().toHex())
-                .put("proof", HexFormat.of().formatHex(proof.toByteArray()));
+        addProof(
+                KeyProofFile.of(key, required(operator.member()), required(operator.ownerKey()), Role.INSTANCE),
+                operator,
+                parameters.put("instanceId", name));
         Registered answer = account.client().call("system.register", parameters, Registered.class);
         account.verifyInstance(name);
         return new Registered(true, name, key.publicKey().address(), answer.height(), answer.txId());
+    }
+
+    private static void addProof(KeyProofFile proof, Identity operator, ObjectNode parameters) {
+        NewKey checked = proof.messageFor(required(operator.member()), required(operator.ownerKey()));
+        parameters
+                .put("publicKey", proof.key().toHex())
+                .put("proof", HexFormat.of().formatHex(checked.getProof().toByteArray()));
+    }
+
+    private static <T> T required(Optional<T> ofOperator) {
+        return ofOperator.orElseThrow(
+                () -> OperatorException.failure(
+                        "this node has no member's operator key, so it cannot register an instance: pass a node of your member with --rpc"));
     }
 
     private Operation operation() {

@@ -4,8 +4,12 @@ import static javax.jmdns.impl.constants.DNSRecordClass.CLASS_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.p2p.TestPeer;
+import io.quorate.node.p2p.admission.AdmissionPolicy;
+import io.quorate.node.p2p.admission.Principal;
+import io.quorate.node.p2p.admission.Roster;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.jmdns.impl.DNSOutgoing;
 import javax.jmdns.impl.DNSRecord;
@@ -63,6 +68,25 @@ class MulticastDnsTest {
             for (TestPeer each : List.of(alice, bob, carol, dave)) {
                 each.awaitThat(() -> each.network().known() > 0);
                 assertThat(each.network().known()).isEqualTo(1);
+            }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void closedNodesOfMembersFindEachOther() throws IOException {
+        Map<PublicKey, String> members =
+                Map.of(TestPeer.key(1).publicKey(), "acme", TestPeer.key(2).publicKey(), "bolt");
+        AdmissionPolicy closed = new AdmissionPolicy(
+                AdmissionPolicy.Mode.CLOSED, new Roster(members, Set.of(), Map.of(), List.of()), true);
+        try (TestPeer acme = start(1, chain(6))) {
+            acme.network().admit(closed);
+            try (TestPeer bolt = start(2, chain(6))) {
+                bolt.network().admit(closed);
+
+                acme.awaitConnected(bolt);
+
+                assertThat(acme.network().principal(bolt.id())).isEqualTo(new Principal.Member("bolt"));
             }
         }
     }

@@ -124,18 +124,18 @@ class RecoveryTest {
         one.kill();
         awaitBlocks(four); // so the new key signs
 
-        assertThat(four.succeed("kv get colour")).contains("blue");
+        assertThat(four.succeed("kv get validator-1/colour")).contains("blue");
         JsonNode evidence = four.rpc.result("consensus.evidence", Map.of());
         assertThat(evidence.path("penaltyCount").asInt(-1)).isZero();
     }
 
     @Test
     void twoSurvivorsAtDifferentHeightsRestartTheChain() throws Exception {
-        one.succeed("register ann");
+        one.succeed("register ann --prefix lunch");
         one.succeed("register ben");
         one.succeed("open chair --secret --total-instances 1 --commits-until 30s --reveals-until 1h");
         one.succeed("commit --instance ann --decision chair --value red --ballots ballots");
-        one.succeed("receipt --key colour --out before.json");
+        one.succeed("receipt --key validator-1/colour --out before.json");
         two.kill();
         one.succeed("vote --instance ann --decision lunch --value soup");
         three.loseDisk();
@@ -153,14 +153,14 @@ class RecoveryTest {
         }
         awaitBlocks(one, two);
 
-        assertThat(two.succeed("kv get colour")).contains("blue");
+        assertThat(two.succeed("kv get validator-1/colour")).contains("blue");
         assertThat(one.run("vote --instance ann --decision lunch --value stew").err())
                 .contains("ALREADY_VOTED");
         assertThat(one.succeed("vote --instance ben --decision lunch --value soup"))
                 .contains("decided: \"soup\"");
         one.succeed("verify before.json --chain old-genesis.json");
         assertThat(one.run("verify before.json --chain genesis.json").status()).isEqualTo(1);
-        one.succeed("receipt --key colour --out after.json");
+        one.succeed("receipt --key validator-1/colour --out after.json");
         one.succeed("verify after.json --chain genesis.json");
 
         four.start("");
@@ -179,8 +179,8 @@ class RecoveryTest {
         four.shell("tar -xzf backup.tar.gz; cp ../validator-1/genesis.json .");
         four.start(" --sync snapshot");
         awaitBlocks(four);
-        assertThat(three.succeed("kv get colour")).contains("blue");
-        assertThat(four.succeed("kv get colour")).contains("blue");
+        assertThat(three.succeed("kv get validator-1/colour")).contains("blue");
+        assertThat(four.succeed("kv get validator-1/colour")).contains("blue");
         assertThat(four.run("validator join --base-path data --passphrase-file passphrase")
                         .err())
                 .contains("no stake");

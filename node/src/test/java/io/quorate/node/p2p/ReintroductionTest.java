@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
 import io.quorate.node.p2p.TestPeer.Event;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.protocol.types.Height;
@@ -61,6 +63,31 @@ class ReintroductionTest {
             });
 
             peer.awaitNth(sent.get(), Event.Received.class, any -> true);
+        }
+    }
+
+    /** The pause is longer than a refused connection may stay open. */
+    @Test
+    void noMessageIsLostWhileThePeerHasPausedReading() throws IOException {
+        try (TestPeer node = rotating(1, TestPeer.config(0));
+                TestPeer peer = TestPeer.start(
+                        TestPeer.identity(2, other), TestPeer.config(0).withBootnodes(List.of(node.address())))) {
+            node.network().validators(Set.of(other.publicKey()));
+            node.awaitThat(() -> node.network().known() > 0);
+            peer.awaitConnected(node);
+            Rate reading = peer.network().limits().rate(Resource.PEER_READ_TIME);
+            assertThat(reading.charge(peer.network().scope(node.id()), Duration.ofHours(1).toNanos())).isPositive();
+            node.network().broadcast(new Message.RangeRequest(new Height(1), 1));
+            peer.await(Event.Received.class, any -> true); // this read begins a pause
+
+            for (int height = 2; height <= 100; height++) {
+                node.network().broadcast(new Message.RangeRequest(new Height(height), 1));
+            }
+            key.set(Optional.of(next));
+            node.network().reintroduce();
+
+            peer.awaitThat(() -> seesNewKey(peer, node));
+            peer.awaitNth(100, Event.Received.class, any -> true);
         }
     }
 

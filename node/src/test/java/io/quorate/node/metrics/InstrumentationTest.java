@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.config.Chains;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.types.Genesis;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +28,19 @@ public class InstrumentationTest {
             instruments.reportDuplicates(3);
             instruments.reportDuplicates(5);
             assertThat(instruments.metrics().scrape()).contains("gossip_duplicates_total 5.0");
+        }
+    }
+
+    @Test
+    void exceededLimitsAreAddedAsADifferenceByResourceAndBranch() {
+        LimitTree limits = new LimitTree(Clocks.system());
+        try (Instrumentation instruments = instruments()) {
+            for (String member : List.of("bob", "eve")) {
+                limits.capacity(Resource.SEND_QUEUE).reserve(ResourceScope.nodesOf(member), 1 << 30);
+                instruments.report(limits);
+            }
+            assertThat(instruments.metrics().scrape())
+                    .contains("limit_exceeded_total{resource=\"send_queue\",scope=\"members\"} 2.0");
         }
     }
 

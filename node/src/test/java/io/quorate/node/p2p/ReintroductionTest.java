@@ -76,7 +76,9 @@ class ReintroductionTest {
             node.awaitThat(() -> node.network().known() > 0);
             peer.awaitConnected(node);
             Rate reading = peer.network().limits().rate(Resource.PEER_READ_TIME);
-            assertThat(reading.charge(peer.network().scope(node.id()), Duration.ofHours(1).toNanos())).isPositive();
+            assertThat(reading.charge(
+                            peer.network().scope(node.id()), Duration.ofHours(1).toNanos()))
+                    .isPositive();
             node.network().broadcast(new Message.RangeRequest(new Height(1), 1));
             peer.await(Event.Received.class, any -> true); // this read begins a pause
 

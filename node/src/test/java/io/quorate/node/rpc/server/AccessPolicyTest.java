@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.node.http.HttpHead;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
@@ -43,6 +44,26 @@ class AccessPolicyTest {
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(e);
         }
+    }
+
+    private static ResourceScope scope(RpcConfig.Access access, Origin from, String header, String value) {
+        HttpHeaders headers =
+                new DefaultHttpHeaders().add("Host", "localhost:9944").add(header, value);
+        return new AccessPolicy(access)
+                .scope(new HttpHead(HttpMethod.POST, "/", headers, InetAddress.getLoopbackAddress(), from));
+    }
+
+    /** A proxy on this machine that adds no header must not hand the operator's share to everybody. */
+    @Test
+    void aTokenHasOneScopeFromAnywhereAndNoAddressGetsTheOperators() {
+        RpcConfig.Access open = REAL.asPublic();
+
+        assertThat(scope(open, Origin.named("far"), "Authorization", "Bearer secret"))
+                .isEqualTo(scope(open, Origin.LOOPBACK, "Authorization", "Bearer secret"))
+                .matches(ResourceScope::isReserved);
+        assertThat(scope(open, Origin.LOOPBACK, "Accept", "text/plain"))
+                .isEqualTo(ResourceScope.publicHost(Origin.LOOPBACK));
+        assertThat(scope(DEVELOPMENT, Origin.LOOPBACK, "Accept", "text/plain")).isEqualTo(ResourceScope.LOCAL);
     }
 
     @Test

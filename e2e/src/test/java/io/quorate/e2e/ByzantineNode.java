@@ -149,7 +149,7 @@ public final class ByzantineNode implements Network {
         }
     }
 
-    /** Repeats the first votes and certificates that it received for ever, 640 a second to each peer. */
+    /** Repeats the first votes and certificates that it received for ever: 3,200 a second, less than a flood. */
     private final class Repeater implements Adversary {
         private static final int MAX_KEPT = 64;
 
@@ -165,7 +165,7 @@ public final class ByzantineNode implements Network {
 
         @Override
         public void onTick(AdversaryContext self) {
-            kept.forEach(message -> sendToAll(message, 1));
+            kept.forEach(message -> sendToAll(message, 5));
         }
     }
 

@@ -69,6 +69,7 @@ class OperatorTest {
             CommandResult created = CommandResult.of(
                     "token", "create", "ci", "--scope=vote:mine", "--out=" + token, "--rpc=" + client.url());
             assertThat(created.out()).as(created.toString()).contains("(vote:validator-1/mine)");
+            client.result("system.quorum.open", Map.of("decision", "release", "instances", List.of("mine")));
             Rpc job = client.with(Optional.of(Files.readString(token).strip()));
             job.result("system.quorum.vote", Map.of("instanceId", "mine", "decision", "release", "value", "yes"));
             assertThat(job.answer(

@@ -359,6 +359,17 @@ class SimulateCommandTest {
     }
 
     @Test
+    void aMixWithGovernanceCanBeReplayed() {
+        Path trace = directory.resolve("governance.trace");
+        CommandResult result =
+                run("simulate", "--mix", "--governance", "--seed", "2", "--rounds", "10", "--trace", trace.toString());
+
+        assertThat(result.status()).as(result.out()).isZero();
+        assertThat(result.out()).contains("Admit[node=4]");
+        assertThat(run("replay", trace.toString()).status()).isZero();
+    }
+
+    @Test
     void thePictureIsASelfContainedPage() throws IOException {
         Path html = directory.resolve("run.html");
         // A node that does not hear from the leader forwards the certificates it sees.
@@ -404,6 +415,7 @@ class SimulateCommandTest {
                     --byzantine silent               | simulate: --byzantine needs --faulty N: the number of Byzantine nodes
                     --minutes 5                      | simulate: --minutes requires --mix
                     --without 1                      | simulate: --without requires --mix
+                    --governance                     | simulate: --governance requires --mix
                     --partition 5s..1s               | simulate: --partition 5s..1s: it ends before it begins
                     --mix --nodes 5                  | simulate: --nodes cannot be combined with --mix, which derives it from the seed
                     --mix --crashes 0                | simulate: --crashes cannot be combined with --mix, which derives it from the seed

@@ -7,6 +7,7 @@ import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.TrustedHeader;
 import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.SyncConfig;
@@ -57,6 +58,14 @@ class LeftBehindTest {
     void aPruningNodeFetchesASnapshotAndKeepsItsStoreUntilItsNextStart() {
         assertThat(node.run(11)).isEqualTo(RESTORED);
         assertThat(node.store.height()).isEqualTo(new Height(7));
+    }
+
+    /** consensus.md, Parameters and upgrades */
+    @Test
+    void aNodeThatLacksAnUpgradeFetchesNoSnapshot() {
+        node.rules = new EpochRules(node.rules.parameters(), Optional.of("install version 2"));
+
+        assertThat(node.run(11)).isEqualTo(FOLLOWING);
     }
 
     /** As when the node's own disk is blocked. */

@@ -59,6 +59,7 @@ final class ScriptedSync implements Network {
     Optional<Height> haltHeight = Optional.empty();
     BlockTime now = sample.genesis().time().plus(Duration.ofHours(1));
     Runnable eachTick = () -> {};
+    EpochRules rules = EpochRules.of(sample.genesis());
 
     private final Map<PeerId, Server> servers = new TreeMap<>();
     private final Map<Integer, Deque<Input>> arrivals = new TreeMap<>();
@@ -127,7 +128,7 @@ final class ScriptedSync implements Network {
         arrivals.clear();
         SnapshotSync sync = new SnapshotSync(
                 new SyncConfig(sample.genesis(), history, trusted, haltHeight, SyncConfig.TICK, PART_BYTES),
-                () -> EpochRules.of(sample.genesis()),
+                () -> rules,
                 SnapshotSample.SCHEME,
                 store,
                 new Restoration(sample::first, new ChainSnapshots(), staging),

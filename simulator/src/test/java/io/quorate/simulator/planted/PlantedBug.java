@@ -189,7 +189,12 @@ public enum PlantedBug {
             leaveOut("protocol.replica.ConsensusEffects", "adopt", "protocol.port.SigningJournal", "append")),
     OWNER_UNCHECKED(
             "any key may sign an owner's request",
-            replace("chain.governance.OwnerRules", "authenticate", "crypto.signature.PublicKey", "equals", "yes")),
+            replace(
+                    "chain.governance.OwnerAuthentication",
+                    "requireSigned",
+                    "crypto.signature.PublicKey",
+                    "equals",
+                    "yes")),
     JUDGED_BY_LATER_LIMITS(
             "evidence is judged by the limits of the current epoch",
             replace(

@@ -27,6 +27,7 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.receipt.Outcome;
@@ -366,6 +367,16 @@ public final class Chain implements Application {
             return invalid;
         }
         try {
+            if (transaction.size() > Transaction.MAX_BYTES) {
+                // Otherwise any member could fill blocks with certificates of a set that is larger than the chain's.
+                EvidenceRules.checkSize(
+                        last,
+                        time,
+                        SubmitEvidence.decode(Operation.envelope(
+                                                transaction.operations().get(0))
+                                        .getCall())
+                                .evidence());
+            }
             Scope scope = new Scope(last);
             calls.forEach((name, own) -> router.host(name).ifPresent(host -> host.admit(scope, time, own)));
             return Optional.empty();

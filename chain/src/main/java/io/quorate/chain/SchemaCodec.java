@@ -1,12 +1,19 @@
 package io.quorate.chain;
 
+import com.google.protobuf.AnyProto;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DurationProto;
 import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.EmptyProto;
+import com.google.protobuf.FieldMaskProto;
 import com.google.protobuf.Message;
+import com.google.protobuf.StructProto;
+import com.google.protobuf.TimestampProto;
+import com.google.protobuf.WrappersProto;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.ModuleSchema;
@@ -24,6 +31,16 @@ import java.util.function.Function;
 
 /** Encodes a module's schema as a {@code quorate.chain.Schema}, with the descriptors of its messages. */
 public final class SchemaCodec {
+    /** {@link #describes} ignores a schema's copies of these files, so they must not give its messages their meaning. */
+    private static final List<FileDescriptor> WELL_KNOWN = List.of(
+            AnyProto.getDescriptor(),
+            DurationProto.getDescriptor(),
+            EmptyProto.getDescriptor(),
+            FieldMaskProto.getDescriptor(),
+            StructProto.getDescriptor(),
+            TimestampProto.getDescriptor(),
+            WrappersProto.getDescriptor());
+
     private SchemaCodec() {}
 
     public static ByteString encode(ModuleSchema<?, ?, ?, ?> schema) {
@@ -116,7 +133,10 @@ public final class SchemaCodec {
                             name -> built.stream().filter(each -> each.getName().equals(name)))
                     .toArray(FileDescriptor[]::new);
             try {
-                FileDescriptor descriptor = FileDescriptor.buildFrom(file, imports);
+                Optional<FileDescriptor> known = WELL_KNOWN.stream()
+                        .filter(each -> each.getName().equals(file.getName()))
+                        .findFirst();
+                FileDescriptor descriptor = known.isPresent() ? known.get() : FileDescriptor.buildFrom(file, imports);
                 built.add(descriptor);
                 pending.addAll(descriptor.getMessageTypes());
             } catch (DescriptorValidationException | RuntimeException e) {

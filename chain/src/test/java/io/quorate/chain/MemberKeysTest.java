@@ -17,20 +17,34 @@ import io.quorate.chain.members.KeySchemes;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.ChainProto;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.View;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -246,6 +260,46 @@ class MemberKeysTest {
                         new Application.Share("b", true),
                         new Application.Share("b", false),
                         new Application.Share("b", false));
+    }
+
+    @Test
+    void longEvidenceWithMoreSignersThanTheSetHasIsNotForwarded() {
+        Signers signers = Signers.none(600);
+        for (int number = 0; number < 600; number++) {
+            signers = signers.with(new ValidatorIndex(number));
+        }
+        List<Certificate> forged = new ArrayList<>();
+        for (byte block = 0; block < 2; block++) {
+            Subject subject = Subject.finalize(
+                    new Round(chain.epoch, new View(1)), View.ZERO, new BlockId(Sha256.hash(new byte[] {block})));
+            forged.add(new Certificate(subject, signers, Collections.nCopies(600, Signature.of(new byte[64]))));
+        }
+        Transaction junk = chain.transaction(
+                "d node",
+                new SubmitEvidence(Evidence.of(forged.get(0), forged.get(1)).orElseThrow()));
+
+        assertThat(junk.size()).isGreaterThan(Transaction.MAX_BYTES);
+        assertThat(chain.chain.withhold(chain.state(), chain.time, junk))
+                .map(Application.Refusal::code)
+                .contains("INVALID_EVIDENCE");
+    }
+
+    @Test
+    void aSchemaCannotRedefineAWellKnownType() {
+        com.google.protobuf.Duration none = com.google.protobuf.Duration.getDefaultInstance();
+        ChainProto.Schema.Builder forged = Encoding.decode(
+                ChainProto.Schema.getDefaultInstance(),
+                SchemaCodec.encode(ModuleSchema.of("timer", 1, none, none, none, none))
+                        .toByteArray())
+                .toBuilder();
+        forged.getFilesBuilder(0).getMessageTypeBuilder(0).getFieldBuilder(0).setName("days");
+
+        assertThat(SchemaCodec.decode(forged.build().toByteString())
+                        .settings()
+                        .getDescriptorForType()
+                        .findFieldByNumber(1)
+                        .getName())
+                .isEqualTo("seconds");
     }
 
     @Test

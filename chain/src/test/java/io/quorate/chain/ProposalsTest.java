@@ -152,6 +152,30 @@ class ProposalsTest {
     }
 
     @Test
+    void aThiefDoesNotFoilTheRecoveryByInstallingTheNewOwnerKeyFirst() {
+        GovernanceProto.NewKey heir = chain.newKey("d", "heir", Role.OWNER);
+        Proposal recovery = chain.propose(action -> action.getReplaceOwnerBuilder()
+                .setMember("d")
+                .getOwnerBuilder()
+                .setKey(heir)
+                .setRevokeOtherKeys(true));
+        chain.approve(recovery, "a", "b");
+        chain.send("d operator", chain.register("d/thief", "thief"));
+        assertThat(chain.ask("d", action -> action.getReplaceOwnerBuilder().setKey(heir)))
+                .isEqualTo(OK);
+
+        assertThat(chain.approve(recovery, "c").getStatus()).isEqualTo(Status.EXECUTED);
+
+        assertThat(chain.send("thief")).isEqualTo("invalid block: KEY_REVOKED");
+        assertThat(new Members(chain.state()).keysOf(chain.member("d")))
+                .map(key -> Members.bytes(key.address()))
+                .containsExactly(address("heir"));
+        assertThat(List.of(chain.member("d").getServiceKeys(), chain.member("d").getInstanceKeys()))
+                .as("what the thief has used up")
+                .allMatch(count -> count.getAdded() == 0);
+    }
+
+    @Test
     void aJailedApproverDoesNotCountUnlessItIsTheLastValidator() {
         chain.send("a node", chain.accusation("d", chain.epoch, chain.set, 1_001));
         assertThat(chain.approve(chain.propose(expel("c")), "d").getApprovedPower())

@@ -98,6 +98,7 @@ public final class ProposalText {
     private static Stream<String> details(Action action) {
         return switch (action.getKindCase()) {
             case ADMIT -> file(action.getAdmit().getFile());
+            case SET_STAKE -> Stream.of("if its validator has left, it may join again");
             case SET_PARAMETERS ->
                 action.getSetParameters().getSettingsList().stream()
                         .map(each -> each.getModule() + ": "

@@ -52,7 +52,7 @@ final class ProposalActions {
             case REPLACE_OWNER -> {
                 GovernanceProto.NewOwner owner = action.getReplaceOwner().getOwner();
                 context.registry()
-                        .replaceOwner(
+                        .recoverOwner(
                                 action.getReplaceOwner().getMember(),
                                 Members.key(owner.getKey().getKey()),
                                 owner.getRevokeOtherKeys());

@@ -25,8 +25,10 @@ public final class MemberFailures {
     public static final FailureReason UNKNOWN_INSTANCE = reason("UNKNOWN_INSTANCE", 0, "instance {} has no active key");
     public static final FailureReason TOO_MANY_KEYS =
             reason("TOO_MANY_KEYS", 0, "the member has {} active keys of this kind: revoke one first");
-    public static final FailureReason KEYS_EXHAUSTED =
-            reason("TOO_MANY_KEYS", 1, "the member has added {} keys of this kind, the limit for its lifetime");
+    public static final FailureReason KEYS_EXHAUSTED = reason(
+            "TOO_MANY_KEYS",
+            1,
+            "the member has added {} keys of this kind, the limit until a proposal replaces its owner key");
     public static final FailureReason INVALID_PROOF =
             reason("INVALID_PROOF", 2, "the key {} or its proof of possession is invalid");
 

@@ -32,7 +32,7 @@ public final class MemberRegistry {
     /** Maximum number of a member's active instance keys. They are counted apart, so that an operator key cannot obstruct the owner. */
     public static final int MAX_INSTANCE_KEYS = 4_096;
 
-    /** Maximum number of keys of each of the two kinds that a member ever adds: a revoked key stays in the state. */
+    /** Maximum number of keys of each of the two kinds that a member adds, until a quorum replaces its owner key: a revoked key stays in the state. */
     public static final int MAX_ADDED_KEYS = 65_536;
 
     /** The prefix of the names of the events of this class. Each has the field {@code member}. */
@@ -164,16 +164,40 @@ public final class MemberRegistry {
         emit("key.revoked", key.address(), key.key());
     }
 
+    /**
+     * Replaces the owner key for a quorum. It also clears the counts of added keys, which a thief may have exhausted. It
+     * succeeds if the key is the owner key already: a thief can install it first, with the proof from the proposal.
+     */
+    public void recoverOwner(String name, PublicKey key, boolean revokeOthers) {
+        Member.Builder member = members.require(name).toBuilder();
+        member.getServiceKeysBuilder().clearAdded();
+        member.getInstanceKeysBuilder().clearAdded();
+        store(member);
+        if (member.getOwner().equals(Members.bytes(key.address()))) {
+            tables.delete(
+                    Members.ROSTER,
+                    Members.rosterPrefix(member.build()) + key.address().toHex());
+            tables.delete(Members.KEYS, key.address().toHex());
+            setOwner(member.build(), key, revokeOthers);
+        } else {
+            replaceOwner(name, key, revokeOthers);
+        }
+    }
+
     /** Replaces the owner key. Revoking all other keys with it takes constant work. */
     public void replaceOwner(String name, PublicKey key, boolean revokeOthers) {
         Member before = members.require(name);
         revoke(members.sender(Members.key(before.getOwner())).active().orElseThrow());
+        setOwner(before, key, revokeOthers);
+    }
+
+    private void setOwner(Member before, PublicKey key, boolean revokeOthers) {
         Member.Builder member = before.toBuilder().setOwner(Members.bytes(key.address()));
         if (revokeOthers) {
             member.setGeneration(before.getGeneration() + 1);
             member.getServiceKeysBuilder().clearActive();
             member.getInstanceKeysBuilder().clearActive();
-            emit("keys.revoked", name, new TreeMap<>());
+            emit("keys.revoked", before.getName(), new TreeMap<>());
         }
         insert(store(member), key.address(), Key.newBuilder().addRoles(Role.OWNER));
     }

@@ -85,6 +85,13 @@ public final class EvidenceRules {
         return set;
     }
 
+    /** As {@link #check}, and refuses evidence with more votes than two certificates of its epoch can have. */
+    public static void checkSize(ReadableState state, BlockTime time, Evidence evidence) {
+        if (evidence.votes().size() > 2 * check(state, time, evidence).size()) {
+            throw SlashingFailures.INVALID_EVIDENCE.reject();
+        }
+    }
+
     private static boolean isPunished(ReadableState state, Evidence evidence, ValidatorSet set) {
         Epoch epoch = evidence.round().epoch();
         List<ValidatorIndex> accused = evidence.accused();

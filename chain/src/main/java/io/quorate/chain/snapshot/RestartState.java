@@ -92,7 +92,7 @@ public final class RestartState {
     private static void replaceKeys(Members members, MemberRegistry registry, Member member, MemberFile file) {
         String name = member.getName();
         if (!Members.key(member.getOwner()).equals(MemberFiles.owner(file))) {
-            registry.replaceOwner(name, MemberFiles.owner(file), false);
+            registry.recoverOwner(name, MemberFiles.owner(file), false);
         }
         for (Role role : List.of(Role.OPERATOR, Role.NODE)) {
             List<PublicKey> wanted = MemberFiles.keys(file, role).stream()

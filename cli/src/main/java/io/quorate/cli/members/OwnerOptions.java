@@ -80,10 +80,7 @@ public final class OwnerOptions {
         }
         GovernanceClient client = client();
         if (out.isPresent()) {
-            write(
-                    unsigned(client, client.member(member.orElseThrow()), LIFETIME_OF_FILE, actions),
-                    out.get(),
-                    terminal);
+            write(unsigned(client.member(member.orElseThrow()), LIFETIME_OF_FILE, actions), out.get(), terminal);
             return 0;
         }
         Signer owner = key.load(terminal);
@@ -94,16 +91,12 @@ public final class OwnerOptions {
                     + asking.member().owner());
         }
         return new RequestSubmission(client, node, terminal)
-                .submit(unsigned(client, asking, LIFETIME_IF_SUBMITTED, actions).signedBy(owner));
+                .submit(unsigned(asking, LIFETIME_IF_SUBMITTED, actions).signedBy(owner));
     }
 
     private RequestFile unsigned(
-            GovernanceClient client,
-            MemberDetails asking,
-            Duration fallback,
-            Function<MemberLine, List<OwnerAction>> actions)
-            throws InterruptedException {
-        BlockTime expiry = expiry(client, "--valid-for", validFor, fallback);
+            MemberDetails asking, Duration fallback, Function<MemberLine, List<OwnerAction>> actions) {
+        BlockTime expiry = expiry("--valid-for", validFor, fallback);
         MemberLine line = asking.member();
         OwnerRequest request = OperatorException.check(
                 "",
@@ -117,9 +110,11 @@ public final class OwnerOptions {
         return RequestFile.of(request);
     }
 
-    /** The block time at which a lifetime ends that begins now. */
-    static BlockTime expiry(GovernanceClient client, String option, Optional<String> given, Duration fallback)
-            throws InterruptedException {
+    /**
+     * The block time at which a lifetime ends that begins now, by this machine's clock. With a time from the node, that
+     * node could obtain a signature that stays valid for weeks.
+     */
+    static BlockTime expiry(String option, Optional<String> given, Duration fallback) {
         Duration lifetime = given.map(
                         text -> OperatorException.check(option + ": \"" + text + "\" ", () -> Durations.parse(text)))
                 .orElse(fallback);
@@ -129,8 +124,7 @@ public final class OwnerOptions {
         }
         // The chain measures from a block's time, which lags this machine's clock.
         Duration longest = Governance.MAX_LIFETIME.minus(LIFETIME_IF_SUBMITTED);
-        return client.client()
-                .typed("chain.head", calls -> calls.expiry(lifetime.compareTo(longest) > 0 ? longest : lifetime));
+        return new BlockTime(System.currentTimeMillis()).plus(lifetime.compareTo(longest) > 0 ? longest : lifetime);
     }
 
     private void write(RequestFile request, Path file, Terminal terminal) {

@@ -85,7 +85,7 @@ public final class ProposalCommand {
                 Proposal.newBuilder()
                         .addAllActions(actions.actions(client.client()))
                         .setSalt(ByteString.copyFrom(salt))
-                        .setExpiry(OwnerOptions.expiry(client, "--expires-in", lifetime, Proposals.DEFAULT_LIFETIME)
+                        .setExpiry(OwnerOptions.expiry("--expires-in", lifetime, Proposals.DEFAULT_LIFETIME)
                                 .millis())
                         .build());
     }

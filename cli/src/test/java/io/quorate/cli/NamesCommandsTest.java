@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.rpc.CounterNode;
@@ -100,6 +101,27 @@ class NamesCommandsTest {
         assertThat(error("register bob/ann")).contains("FOREIGN_NAME");
         assertThat(error("kv put bob/colour red")).contains("NOT_OWNER", "namespace");
         assertThat(error("open bob/lunch --instances ann")).contains("NOT_OWNER", "namespace");
+    }
+
+    @Test
+    void theGatePassesForThePolicysElectorsAndNotForAKeyThatApprovesItself() throws IOException {
+        Files.writeString(directory.resolve("policy.json"), """
+                {"chain": "%s", "electors": ["alice/qa", "alice/security"], "quorum": "majority"}""".formatted(
+                        GenesisFormat.read(node.genesisFile()).chain().hash()));
+        output("register qa");
+        output("register security");
+        output("register builder --prefix build- KEY");
+        output("vote --instance builder --decision build-1 --value yes --total-instances 1 KEY");
+        output("open build-2 --policy DIR/policy.json");
+        output("vote --instance qa --decision build-2 --value yes");
+        output("vote --instance security --decision build-2 --value yes");
+        String gate = "gate --expect yes --policy DIR/policy.json CHAIN ";
+
+        assertThat(output(gate + "alice/build-2")).startsWith("PASSED");
+        assertThat(error(gate + "build-2")).contains("full");
+        CommandResult alone = run(gate + "alice/build-1");
+        assertThat(alone.status()).isNotZero();
+        assertThat(alone.out()).startsWith("NOT PASSED").contains("no list of electors");
     }
 
     @Test

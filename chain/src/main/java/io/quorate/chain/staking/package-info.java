@@ -2,8 +2,8 @@
  * Stake and the validator set. See validators.md.
  *
  * <pre>
- *   StakingOperation, StakingResult, StakingRules, GrantRules    the calls and their rules
- *   ValidatorAccount, ConsensusKeys, StakeTotals, Grant          accounts, the owners of consensus keys, stake
+ *   StakingOperation, StakingResult, StakingRules, MemberStake   the calls and their rules
+ *   ValidatorAccount, ConsensusKeys, StakeTotals                 accounts, the owners of consensus keys, stake
  *   ActivationQueue, Production, EpochEnd                        pending changes, blocks per proposer, the next set
  *   PastSets                                                     the validator sets of the evidence window
  * </pre>

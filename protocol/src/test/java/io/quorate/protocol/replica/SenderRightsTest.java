@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class SenderRightsTest {
     private static final Signer ACME = TestChain.signer(70);
     private static final Signer BOLT = TestChain.signer(71);
-    private static final Signer STRANGER = TestChain.signer(72);
+    private static final Signer OUTSIDER = TestChain.signer(72);
 
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
     private final int leader = chain.leader(1);
@@ -101,9 +101,9 @@ class SenderRightsTest {
     void anUnknownSenderCostsNoSignatureCheckNoPenaltyAndIsNotRelayed() {
         Solo solo = replica(follower).start();
         Transaction own = signedBy(ACME);
-        Transaction forged = draft(STRANGER).signed(Signature.of(new byte[64]));
+        Transaction forged = draft(OUTSIDER).signed(Signature.of(new byte[64]));
 
-        solo.from(new PeerId("anybody"), gossip(signedBy(STRANGER), forged, own));
+        solo.from(new PeerId("anybody"), gossip(signedBy(OUTSIDER), forged, own));
 
         assertThat(solo.transactionScheme.checks).isEqualTo(1);
         assertThat(solo.faults).isEmpty();
@@ -124,7 +124,7 @@ class SenderRightsTest {
     @Test
     void aBlockWithAnUnknownSenderIsInvalidButNoEvidence() {
         Solo solo = replica(follower).start();
-        Block block = TestChain.holding(chain.block(chain.root, 1, 1_000), List.of(signedBy(STRANGER)), 1);
+        Block block = TestChain.holding(chain.block(chain.root, 1, 1_000), List.of(signedBy(OUTSIDER)), 1);
 
         solo.propose(solo.name("bad", block), 1, 0);
 
@@ -166,7 +166,7 @@ class SenderRightsTest {
     @Test
     void aNodeOnlyGossipsEvidenceUntilItsKeyIsRegistered() {
         Solo solo = replica(follower);
-        solo.account = Optional.of(STRANGER);
+        solo.account = Optional.of(OUTSIDER);
         solo.start();
         Evidence evidence = Evidence.of(
                         chain.vote(leader, Solo.nullifies(1)),
@@ -178,9 +178,9 @@ class SenderRightsTest {
         assertThat(solo.sent(Message.EvidenceMessage.class)).isNotEmpty();
         assertThat(solo.replica().pending()).isEmpty();
 
-        members.put(STRANGER.publicKey(), "acme");
+        members.put(OUTSIDER.publicKey(), "acme");
         tick(solo, 600);
-        assertThat(solo.pooled).extracting(Transaction::sender).containsOnly(STRANGER.publicKey());
+        assertThat(solo.pooled).extracting(Transaction::sender).containsOnly(OUTSIDER.publicKey());
     }
 
     private static void tick(Solo solo, int ticks) {

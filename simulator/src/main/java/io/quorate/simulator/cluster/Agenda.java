@@ -32,12 +32,12 @@ final class Agenda {
     private Height checked = Height.ZERO;
     private boolean finished;
 
-    /** @param stranger a key of no member */
-    Agenda(World world, Signer stranger) {
+    /** @param outsider a key of no member */
+    Agenda(World world, Signer outsider) {
         this.world = world;
         this.check = new OwnershipCheck(world);
         this.owners = new Owners(world, check);
-        this.trespassers = new Trespassers(world, owners, stranger);
+        this.trespassers = new Trespassers(world, owners, outsider);
         this.plans = new MotionSteps(world, owners, trespassers);
     }
 

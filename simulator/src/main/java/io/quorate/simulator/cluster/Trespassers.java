@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Try to change what belongs to honest members: Byzantine members with their own keys, a stranger, and thieves of keys
+ * Try to change what belongs to honest members: Byzantine members with their own keys, an outsider, and thieves of keys
  * that are being replaced or revoked. {@link OwnershipCheck} finds any success.
  */
 final class Trespassers {
@@ -43,16 +43,16 @@ final class Trespassers {
     private final World world;
     private final Owners owners;
     private final SeededRandom random;
-    private final Signer stranger;
+    private final Signer outsider;
     /** The attempts that have not had their turn since all had one. */
     private final List<Attempt> untried = new ArrayList<>();
 
     private final List<Integer> leaked = new ArrayList<>();
 
-    Trespassers(World world, Owners owners, Signer stranger) {
+    Trespassers(World world, Owners owners, Signer outsider) {
         this.world = world;
         this.owners = owners;
-        this.stranger = stranger;
+        this.outsider = outsider;
         this.random = SeededRandom.of(world.scenario().seed(), "trespassers");
     }
 
@@ -66,7 +66,7 @@ final class Trespassers {
         int node = random.pick(owners.honest(state));
         MemberKeys victim = world.keys().member(node);
         Member record = owners.find(state, node).orElseThrow();
-        send(stranger, Clients.put("stranger", "x"));
+        send(outsider, Clients.put("outsider", "x"));
         for (int robbed : leaked) {
             MemberKeys keys = world.keys().member(robbed);
             send(keys.spare(), Clients.put(keys.name("stolen"), "x"));

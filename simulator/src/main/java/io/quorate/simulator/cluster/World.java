@@ -113,7 +113,7 @@ final class World implements NodeRoles {
                 : Optional.empty();
         this.agenda = scenario.motions().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Agenda(this, simulated.named("stranger")));
+                : Optional.of(new Agenda(this, simulated.named("outsider")));
         this.application = new SharedGenesis(
                 application.apply(
                         modules.added().isEmpty() ? chain : new DeterminismCheck(chain, genesis, this::diverged)),

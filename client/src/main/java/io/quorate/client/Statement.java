@@ -44,7 +44,13 @@ public final class Statement {
             entry.value()
                     .ifPresent(value ->
                             describe(entry.kind(), value, proven.under().time(), out));
-            decoded(entry, schemas).ifPresent(json -> out.set("value", json));
+            decoded(entry, schemas)
+                    .ifPresentOrElse(
+                            json -> out.set("value", json),
+                            () -> entry.value()
+                                    .filter(value -> entry.kind().contains("/"))
+                                    .ifPresent(value ->
+                                            out.put("entry", HexFormat.of().formatHex(value))));
             return out;
         }
         if (proven.claim() instanceof Receipt.Unexecuted unexecuted) {
@@ -116,7 +122,9 @@ public final class Statement {
                 case LedgerEntries.KEY -> name + " " + stored(StoredValue.fromBytes(value));
                 case LedgerEntries.INSTANCE ->
                     name + " is registered by key " + Instance.fromBytes(value).key();
-                default -> name + " has the entry " + HexFormat.of().formatHex(value);
+                default ->
+                    name + " has the entry " + HexFormat.of().formatHex(value)
+                            + " (the schemas of genesis do not describe it)";
             };
         } catch (IllegalArgumentException e) {
             // The entry is proven, but this program does not know its format.

@@ -46,7 +46,7 @@ class OperatorTest {
 
             assertThat(shell.run("quorate diagnose --rpc " + client.url()).out())
                     .as("the node was started without the setting owner of its node.toml")
-                    .containsPattern("owner +this node's consensus key belongs to member validator-1");
+                    .containsPattern("member +this node's consensus key belongs to member validator-1");
 
             Rpc anonymous = client.with(Optional.empty());
             assertThat(anonymous

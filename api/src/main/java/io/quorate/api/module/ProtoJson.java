@@ -2,6 +2,7 @@ package io.quorate.api.module;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
@@ -110,10 +111,12 @@ public final class ProtoJson {
         }
     }
 
-    /** Writes an encoded message as {@link #bounded} does; empty if it is not of the prototype's type. */
+    /** Writes an encoded message as {@link #bounded} does; empty if it is not of the prototype's type. That includes
+     * one with unknown fields, as from a later version of a module: JSON would hide them.
+     */
     public static Optional<JsonNode> of(Message prototype, byte[] encoded) {
         try {
-            return Optional.of(bounded(Encoding.decode(prototype, encoded)));
+            return Optional.of(bounded(Encoding.decodeStrictly(prototype, ByteString.copyFrom(encoded))));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -240,8 +240,9 @@ public final class ConsensusAnswers {
             @Doc("database corruption, and disk stalls in the last 10 minutes")
             List<DiskProblem> disk,
 
-            @Doc("the owner key that controls this node's validator, if it is not in the node's setting owner")
-            Optional<Owner> unknownOwner,
+            @Doc(
+                    "present if this validator's member was expelled, has an unexpected owner key, or revoked this node's operator key")
+            Optional<MemberFault> memberProblem,
 
             @Doc("the height that this node is catching up to")
             Optional<Long> syncTarget,
@@ -249,9 +250,9 @@ public final class ConsensusAnswers {
             @Doc("the height at which this node will stop, if it was started with --halt-height")
             Optional<Height> haltHeight) {}
 
-    public record Owner(
-            @Doc("the member's name") String member,
-            @Doc("the address of its owner key") PublicKey key) {}
+    public record MemberFault(
+            @Doc("what the chain says") String problem,
+            @Doc("what to do") String remedy) {}
 
     public record DiskProblem(
             @Doc("description of the problem") String problem,

@@ -139,6 +139,20 @@ class ModuleLoadingTest {
     }
 
     @Test
+    void jsonNeverHidesTheFieldsOfALaterVersion() {
+        byte[] later = com.google.protobuf.Duration.newBuilder()
+                .setSeconds(1)
+                .setNanos(2)
+                .build()
+                .toByteArray();
+
+        assertThat(ProtoJson.of(
+                        Int64Value.getDefaultInstance(), Int64Value.of(1).toByteArray()))
+                .isPresent();
+        assertThat(ProtoJson.of(Int64Value.getDefaultInstance(), later)).isEmpty();
+    }
+
+    @Test
     void theBytesThatWereHashedRunEvenIfTheFileChanges() throws IOException {
         ModuleJar jar = jar("Tiny");
         Files.writeString(jar.file(), "rebuilt");

@@ -36,7 +36,7 @@ record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal
             terminal.show("the approval of " + done.member() + " is final in block " + done.height());
             if (proposal.state().approvals().isPresent()) {
                 terminal.show("the other owners approve with: quorate proposal approve "
-                        + proposal.state().id() + " --owner-key FILE");
+                        + proposal.state().id() + " --owner-key FILE --passphrase-file FILE");
             }
         }
         proposal.state().failure().ifPresent(why -> {

@@ -9,13 +9,11 @@ import io.quorate.api.rpc.NamedValidator;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
-import io.quorate.node.health.UnknownOwner;
 import io.quorate.protocol.types.PeerId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,16 +99,13 @@ record Diagnosis(Health health, Validators set) {
 
     String advice() {
         List<String> steps = new ArrayList<>();
+        // It comes first, because it may explain a stall: the peers of an expelled member refuse it.
+        health.memberProblem().ifPresent(found -> steps.add(found.remedy()));
         if (!is(Progress.DISK_STALLED) && !chainAdvice().equals(NOTHING)) {
             steps.add(chainAdvice());
         }
-        unknownOwner().ifPresent(owner -> steps.add(owner.remedy()));
         health.disk().forEach(problem -> steps.add(problem.remedy()));
         return steps.isEmpty() ? NOTHING : String.join("; ", steps);
-    }
-
-    private Optional<UnknownOwner> unknownOwner() {
-        return health.unknownOwner().map(owner -> new UnknownOwner(owner.member(), owner.key()));
     }
 
     private String chainAdvice() {
@@ -228,7 +223,7 @@ record Diagnosis(Health health, Validators set) {
 
     List<String> lines() {
         List<String> lines = new ArrayList<>(chainLines());
-        unknownOwner().ifPresent(owner -> lines.add("owner       " + owner.problem()));
+        health.memberProblem().ifPresent(found -> lines.add("member      " + found.problem()));
         StatusText.haltLine(health).ifPresent(lines::add);
         health.disk().forEach(problem -> lines.add("disk        " + problem.problem()));
         lines.add("action      " + advice());

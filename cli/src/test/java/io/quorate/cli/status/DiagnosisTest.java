@@ -53,13 +53,13 @@ class DiagnosisTest {
     }
 
     @Test
-    void anOwnerKeyThatTheNodeWasNotToldOfIsShownWithWhatToDo() {
-        health.putObject("unknownOwner").put("member", "bob").put("key", "ab".repeat(32));
+    void aProblemOfTheMemberIsShownWithWhatToDo() {
+        health.putObject("memberProblem")
+                .put("problem", "member bob was expelled")
+                .put("remedy", "stop this node");
 
-        assertThat(diagnosis().lines())
-                .anyMatch(line ->
-                        line.startsWith("owner ") && line.contains("member bob") && line.contains("ab".repeat(32)));
-        assertThat(diagnosis().advice()).contains("somebody else controls this validator");
+        assertThat(diagnosis().lines()).contains("member      member bob was expelled");
+        assertThat(diagnosis().advice()).isEqualTo("stop this node");
     }
 
     @Test

@@ -25,7 +25,7 @@ public final class HealthMonitor {
     private final ValidatorActivity activity;
     private final VotingKeys keys;
     private final Supplier<Optional<ValidatorAccount.Keys>> registeredKeys;
-    private final Supplier<Optional<UnknownOwner>> unknownOwner;
+    private final Supplier<Optional<MemberProblem>> memberProblem;
     private final Supplier<DiskHealth> disk;
     private final Supplier<Duration> blockInterval;
     private final LongSupplier nanos;
@@ -60,7 +60,7 @@ public final class HealthMonitor {
             ValidatorActivity activity,
             VotingKeys keys,
             Supplier<Optional<ValidatorAccount.Keys>> registeredKeys,
-            Supplier<Optional<UnknownOwner>> unknownOwner,
+            Supplier<Optional<MemberProblem>> memberProblem,
             Supplier<DiskHealth> disk,
             Supplier<Duration> blockInterval,
             LongSupplier nanos,
@@ -68,7 +68,7 @@ public final class HealthMonitor {
         this.activity = activity;
         this.keys = keys;
         this.registeredKeys = registeredKeys;
-        this.unknownOwner = unknownOwner;
+        this.memberProblem = memberProblem;
         this.disk = disk;
         this.blockInterval = blockInterval;
         this.nanos = nanos;
@@ -146,7 +146,7 @@ public final class HealthMonitor {
         missingKey = findMissingKey(replica, peers);
         NodeSigning signing = missingKey.isPresent() ? NodeSigning.WRONG_KEY : NodeSigning.of(replica.signing());
         // An old state may name an owner key that has been replaced since.
-        Optional<UnknownOwner> owner = replica.syncTarget().isPresent() ? Optional.empty() : unknownOwner.get();
+        Optional<MemberProblem> owner = replica.syncTarget().isPresent() ? Optional.empty() : memberProblem.get();
         return new NodeHealth(
                 replica,
                 peers,

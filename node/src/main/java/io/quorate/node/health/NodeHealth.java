@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * @param reason why the node does not follow the chain; empty if it finalizes blocks or is catching up
  * @param overdue whether that reason deserves a warning, unlike the short wait after a start or a reconnection
  * @param missingKey the key that the validator set names for this node's account, if the node lacks it
- * @param unknownOwner the owner key that controls this validator, if the node was not told of it
+ * @param memberProblem what the chain says about this validator's member, if the operator must act on it
  * @param clockOffset how far this machine's clock is ahead of the majority of validators
  * @param validators the current set, in order
  */
@@ -28,7 +28,7 @@ public record NodeHealth(
         boolean overdue,
         NodeSigning signing,
         Optional<PublicKey> missingKey,
-        Optional<UnknownOwner> unknownOwner,
+        Optional<MemberProblem> memberProblem,
         Duration clockOffset,
         List<ValidatorHealth> validators,
         DiskHealth disk) {

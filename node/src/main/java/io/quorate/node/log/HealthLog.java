@@ -1,8 +1,8 @@
 package io.quorate.node.log;
 
+import io.quorate.node.health.MemberProblem;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
-import io.quorate.node.health.UnknownOwner;
 import io.quorate.node.health.ValidatorHealth;
 import java.time.Duration;
 import java.util.Locale;
@@ -26,7 +26,7 @@ public final class HealthLog {
     private final Map<String, Long> skewLoggedNanos = new TreeMap<>();
     private long stallLoggedNanos;
     private NodeSigning signing = NodeSigning.NO_VALIDATOR;
-    private Optional<UnknownOwner> loggedOwner = Optional.empty();
+    private Optional<MemberProblem> loggedProblem = Optional.empty();
     private Set<String> flooding = Set.of();
 
     /** Paces repeated warnings by a monotonic clock. */
@@ -45,11 +45,11 @@ public final class HealthLog {
         if (health.signing() != signing) {
             signingChanged(health.signing());
         }
-        health.unknownOwner()
-                .filter(owner -> !loggedOwner.equals(Optional.of(owner)))
-                .ifPresent(owner -> {
-                    loggedOwner = Optional.of(owner);
-                    NODE.warn("{}; {}", owner.problem(), owner.remedy());
+        health.memberProblem()
+                .filter(found -> !loggedProblem.equals(Optional.of(found)))
+                .ifPresent(found -> {
+                    loggedProblem = Optional.of(found);
+                    NODE.warn("{}; {}", found.problem(), found.remedy());
                 });
         skewLoggedNanos.values().removeIf(at -> now - at >= SKEW_REPEAT_NANOS);
         health.clockSkew().ifPresent(skew -> logSkew("this machine's clock", skew, now));

@@ -14,10 +14,10 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.health.DiskMonitor;
 import io.quorate.node.health.HealthMonitor;
+import io.quorate.node.health.MemberProblem;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentObserver;
-import io.quorate.node.health.UnknownOwner;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.health.ValidatorNames;
@@ -196,9 +196,10 @@ final class Wiring {
                 activity,
                 keys.validator(),
                 this::ownValidatorKeys,
-                () -> UnknownOwner.find(
+                () -> MemberProblem.find(
                         store.state(),
                         keys.validator().held().stream().map(Signer::publicKey).toList(),
+                        keys.account().publicKey(),
                         owners),
                 diskMonitor::health,
                 this::blockInterval,

@@ -25,7 +25,7 @@ final class HealthFixture {
     Duration blockInterval;
     DiskHealth disk = DiskHealth.GOOD;
     Optional<PublicKey> registered = Optional.empty();
-    Optional<UnknownOwner> unknownOwner = Optional.empty();
+    Optional<MemberProblem> memberProblem = Optional.empty();
     private final HealthLog log;
 
     HealthFixture(VotingKeys keys, Duration blockInterval, LongSupplier nanos, LongSupplier millis) {
@@ -38,7 +38,7 @@ final class HealthFixture {
                 activity,
                 keys,
                 () -> registered.map(key -> new ValidatorAccount.Keys(key, Optional.empty())),
-                () -> unknownOwner,
+                () -> memberProblem,
                 () -> disk,
                 () -> this.blockInterval,
                 nanos,

@@ -6,7 +6,7 @@ import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.DiskProblem;
 import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
-import io.quorate.api.rpc.ConsensusAnswers.Owner;
+import io.quorate.api.rpc.ConsensusAnswers.MemberFault;
 import io.quorate.api.rpc.ConsensusAnswers.Quorums;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
@@ -137,7 +137,7 @@ final class QuorumMethods {
                 health.disk().problems().stream()
                         .map(problem -> new DiskProblem(problem.text(), problem.remedy()))
                         .toList(),
-                health.unknownOwner().map(unknown -> new Owner(unknown.member(), unknown.owner())),
+                health.memberProblem().map(found -> new MemberFault(found.problem(), found.remedy())),
                 snapshot.syncTarget(),
                 snapshot.haltHeight());
     }

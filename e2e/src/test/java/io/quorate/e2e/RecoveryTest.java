@@ -116,9 +116,14 @@ class RecoveryTest {
                 "the wrong key to be noticed",
                 all::toString,
                 () -> four.run(diagnose).out().contains("docs/lost-key.md"));
+        List<String> before = consensusKeys(four);
         four.followAsOwner(Step.REPLACE_KEY, one);
         Await.until(
                 "the new key to be in the set",
+                all::toString,
+                () -> !consensusKeys(four).equals(before));
+        Await.until(
+                "the node to report that it has its key",
                 all::toString,
                 () -> !four.succeed("status").contains("without its key"));
         one.kill();
@@ -195,6 +200,13 @@ class RecoveryTest {
                         .equals("REVEALING"));
         assertThat(one.succeed("reveal --instance ann --decision chair --ballots ballots --old-chain old-genesis.json"))
                 .contains("decided: \"red\"");
+    }
+
+    private static List<String> consensusKeys(Machine machine) throws InterruptedException {
+        return machine.rpc
+                .result("consensus.validators", Map.of())
+                .path("validators")
+                .findValuesAsText("publicKey");
     }
 
     private static List<String> lines(Step step) throws IOException {

@@ -1,7 +1,9 @@
 package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.module.Operation;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.options.KeyFiles;
@@ -129,8 +131,35 @@ class ConsortiumTest {
         }
 
         void awaitNewBlock() throws InterruptedException {
-            long height = host("org-a").height();
-            await(name + " to pass block " + height, () -> height() > height);
+            long target = host("org-a").height();
+            // How long it takes to catch up depends on the load, so only a lack of progress fails.
+            for (long reached = height(); reached <= target; reached = height()) {
+                long last = reached;
+                await(name + " to pass block " + last, () -> height() > last);
+            }
+        }
+
+        /** Restarts the validator with both jars. The next one may stop only once this one votes again. */
+        void upgrade() throws IOException, InterruptedException {
+            start("--validator", ESCROW, secondVersion);
+            awaitVoting();
+        }
+
+        void awaitVoting() throws InterruptedException {
+            awaitNewBlock();
+            await(
+                    name + " to sign",
+                    () -> rpc.result("consensus.health", Map.of())
+                            .path("signing")
+                            .asText()
+                            .equals("SIGNING"));
+        }
+
+        /** Reads this node's own state, also while no block becomes final. */
+        JsonNode read(String method, Map<String, Object> parameters) throws InterruptedException {
+            Map<String, Object> all = new LinkedHashMap<>(parameters);
+            all.put("consistency", "stale");
+            return rpc.result(method, all);
         }
 
         String log() {
@@ -184,7 +213,9 @@ class ConsortiumTest {
         for (String name : FOUNDERS.subList(1, 4)) {
             host(name).start("--validator", ESCROW);
         }
-        host("org-a").awaitNewBlock();
+        for (String name : FOUNDERS) {
+            host(name).awaitVoting();
+        }
     }
 
     private Path writeMemberFile(Host host) {
@@ -224,8 +255,8 @@ class ConsortiumTest {
                 + " --passphrase-file " + victim.file("passphrase") + " --out " + signed);
         host("org-a").run("member submit " + signed);
 
-        assertThat(put(host("org-a").client(), leaked, "org-b/stolen").toString())
-                .contains("KEY_REVOKED");
+        assertThatThrownBy(() -> put(host("org-a").client(), leaked, "org-b/stolen"))
+                .hasMessageContaining("was revoked");
     }
 
     private Path prove(Host host, String keyFile, String role) throws InterruptedException {
@@ -248,8 +279,7 @@ class ConsortiumTest {
     }
 
     private static long blockInterval(Host host) throws InterruptedException {
-        return host.rpc
-                .result("chain.parameters", Map.of())
+        return host.read("chain.parameters", Map.of())
                 .findPath("blockIntervalMillis")
                 .asLong();
     }
@@ -263,23 +293,20 @@ class ConsortiumTest {
         assertThat(late.run("status")).contains("escrow-2");
         assertThat(balance(host("org-a"), "org-e")).isZero();
 
-        for (String name : List.of("org-b", "org-d")) {
-            host(name).start("--validator", ESCROW, secondVersion);
-            host(name).awaitNewBlock();
-        }
+        host("org-e").awaitVoting();
+        host("org-b").upgrade();
+        host("org-d").upgrade();
         await("the migration", () -> balance(host("org-a"), "org-e") == 7);
 
         long upgraded = host("org-a").height();
         await("blocks without the late node", () -> host("org-a").height() > upgraded + 5);
         assertThat(late.height()).as("it serves what it has").isBetween(1L, upgraded);
         assertThat(late.rpc.get("/health").body()).contains("escrow-2");
-        late.start("--validator", ESCROW, secondVersion);
-        late.awaitNewBlock();
+        late.upgrade();
     }
 
     private static long balance(Host host, String member) throws InterruptedException {
-        return host.rpc
-                .result("module.query", Map.of("module", "escrow", "query", Map.of("balance", member)))
+        return host.read("module.query", Map.of("module", "escrow", "query", Map.of("balance", member)))
                 .findPath("amount")
                 .asLong();
     }
@@ -288,13 +315,10 @@ class ConsortiumTest {
     private void expelAMemberThatResists() throws Exception {
         Host rogue = host("org-d");
         Signer operator = rogue.key("data/keystore/account.json");
-        Future<String> flood = clients.submit(() -> {
+        Future<?> flood = clients.submit(() -> {
             QuorateClient client = host("org-b").client();
             while (true) {
-                String answer = put(client, operator, "org-d/noise").toString();
-                if (answer.contains("KEY_REVOKED")) {
-                    return answer;
-                }
+                put(client, operator, "org-d/noise");
             }
         });
         String id = propose("--expel org-d", "org-a");
@@ -307,7 +331,7 @@ class ConsortiumTest {
 
         approve(id, "org-b", "org-c", "org-e");
 
-        assertThat(flood.get()).contains("KEY_REVOKED");
+        assertThatThrownBy(flood::get).hasMessageContaining("member org-d, which was expelled");
         awaitSet("org-a", "org-b", "org-c", "org-e");
         await("the end of its connections", () -> !host("org-a").run("peers").contains("org-d"));
         assertThat(host("org-a").run("proposal show " + revenge)).contains("open");
@@ -334,8 +358,7 @@ class ConsortiumTest {
 
         assertThat(acknowledged).hasPositiveValue();
         for (int number = 0; number < acknowledged.get(); number++) {
-            assertThat(fresh.rpc
-                            .result("kv.get", Map.of("key", "org-a/load-" + number))
+            assertThat(fresh.read("kv.get", Map.of("key", "org-a/load-" + number))
                             .path("value")
                             .asText())
                     .as("write %s", number)

@@ -50,9 +50,10 @@ final class UpgradeReadiness {
      * Looks at the latest final state.
      *
      * @param time the time of its block
-     * @param validator whether this node is in the validator set; the member's other nodes do not speak for it
+     * @param voting whether this node signs votes. The member's other nodes do not speak for it, and a validator that has just
+     *     started may complete a quorum that cannot vote yet
      */
-    void check(ReadableState state, BlockTime time, boolean validator) {
+    void check(ReadableState state, BlockTime time, boolean voting) {
         Optional<UpgradePlan> scheduled = Configuration.upgrade(state).filter(found -> !found.getDue());
         if (scheduled.isEmpty()) {
             warned = "";
@@ -61,7 +62,7 @@ final class UpgradeReadiness {
         Optional<String> missing = chain.unsupported(state, scheduled.get().getUpgrade());
         if (missing.isPresent()) {
             warn(missing.get());
-        } else if (validator) {
+        } else if (voting) {
             declare(scheduled.get(), new Members(state).sender(operator.publicKey()), time);
         }
     }

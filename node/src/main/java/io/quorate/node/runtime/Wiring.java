@@ -64,6 +64,7 @@ import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.sync.ValidatorLag;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.SigningState;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
@@ -314,7 +315,7 @@ final class Wiring {
                 transaction -> transactionIntake.submit(List.of(transaction)));
         events.every(CHECK_INTERVAL, () -> {
             ReplicaSnapshot replica = published.snapshot();
-            readiness.check(store.state(), replica.head().time(), replica.self().isPresent());
+            readiness.check(store.state(), replica.head().time(), replica.signing() == SigningState.SIGNING);
         });
         DiskLog diskLog = new DiskLog();
         resources

@@ -16,8 +16,10 @@ import java.util.function.Predicate;
  * and not bounded: {@link WorkerPool} does both.
  */
 final class FairQueue<T> {
-    private static final Comparator<Backlog<?>> TURNS =
-            Comparator.<Backlog<?>>comparingDouble(backlog -> backlog.spent).thenComparing(backlog -> backlog.served);
+    /** Of equals, the shorter backlog is first: a queue that was empty has forgotten whose item is still running. */
+    private static final Comparator<Backlog<?>> TURNS = Comparator.<Backlog<?>>comparingDouble(backlog -> backlog.spent)
+            .thenComparing(backlog -> backlog.served)
+            .thenComparingInt(backlog -> backlog.size);
 
     private final Backlog<T> root = new Backlog<>(ResourceScope.NODE, 0);
 

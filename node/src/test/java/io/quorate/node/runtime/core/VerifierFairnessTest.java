@@ -127,6 +127,10 @@ class VerifierFairnessTest {
         Block block = block(transactions(FLOOD_TRANSACTIONS, ANY));
         for (int i = 0; i < FLOOD_MESSAGES; i++) {
             pool.receive(new PeerId("node key " + i), flood(kind, i, block));
+            if (kind.equals("history")) {
+                // The worst order: the queue has been empty, and has forgotten who was served last.
+                paused.get(1, TimeUnit.MINUTES);
+            }
         }
         paused.get(1, TimeUnit.MINUTES);
         pool.receive(HONEST_NODE, honest);

@@ -50,12 +50,12 @@ final class BlockExecutor {
         this.block = block;
         this.totalWork = modules.upgrade(state, events);
         this.router = modules.of(state).orElseThrow();
-        Scope own = new Scope(state, WorkMeter.unlimited());
+        ExecutionScope own = new ExecutionScope(state, WorkMeter.unlimited());
         PastSets.prune(own.state(), block.time()).forEach(epoch -> SlashRecords.forget(own.state(), epoch));
         Production.count(own.state(), block.epoch(), block.proposer());
         close(own, true);
         for (ModuleHost<?, ?, ?, ?> host : router.hosts()) {
-            Scope scope = new Scope(state);
+            ExecutionScope scope = new ExecutionScope(state);
             close(scope, host.beginBlock(scope, block));
         }
     }
@@ -64,7 +64,7 @@ final class BlockExecutor {
     boolean tryInclude(Transaction transaction) {
         boolean evidence = SubmitEvidence.isAloneIn(transaction);
         // The size of the validator set bounds the work of evidence, and no fault may be too large to slash.
-        Scope scope = evidence ? new Scope(state, WorkMeter.unlimited()) : new Scope(state);
+        ExecutionScope scope = evidence ? new ExecutionScope(state, WorkMeter.unlimited()) : new ExecutionScope(state);
         // The price of a transaction covers this lookup.
         Sender sender = new Members(state).sender(transaction.sender());
         TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(block, sender);
@@ -84,7 +84,7 @@ final class BlockExecutor {
 
     /** Ends the block after the included transactions. Call it once. */
     Execution finish(Genesis genesis) {
-        Scope scope = new Scope(state, WorkMeter.unlimited());
+        ExecutionScope scope = new ExecutionScope(state, WorkMeter.unlimited());
         TransactionWindow.advance(scope.state(), block.time(), included);
         ValidatorSet next = block.validators();
         if (block.lastOfEpoch()) {
@@ -97,7 +97,7 @@ final class BlockExecutor {
                 StateTree.update(state), new StateChanges(state.changes()), results, events, next, totalWork);
     }
 
-    private void close(Scope scope, boolean apply) {
+    private void close(ExecutionScope scope, boolean apply) {
         totalWork += scope.meter().used();
         if (apply) {
             scope.state().applyTo(state);

@@ -203,7 +203,7 @@ public final class Chain implements Application {
         try {
             return router.get()
                     .host(module)
-                    .map(host -> host.query(new Scope(state), height, time, request))
+                    .map(host -> host.query(new ExecutionScope(state), height, time, request))
                     .orElseGet(() -> new Answer.Refused(new Refusal(
                             ChainFailures.UNKNOWN_MODULE.code(), "no module of this name answers queries")));
         } catch (RejectedException e) {
@@ -377,7 +377,7 @@ public final class Chain implements Application {
                                         .getCall())
                                 .evidence());
             }
-            Scope scope = new Scope(last);
+            ExecutionScope scope = new ExecutionScope(last);
             calls.forEach((name, own) -> router.host(name).ifPresent(host -> host.admit(scope, time, own)));
             return Optional.empty();
         } catch (RejectedException e) {

@@ -36,11 +36,11 @@ final class ModuleContexts {
 
     static class OfQuery extends TableStore implements ReadContext {
         final ModuleHost<?, ?, ?, ?> host;
-        final Scope scope;
+        final ExecutionScope scope;
         private final Height height;
         private final BlockTime time;
 
-        OfQuery(ModuleHost<?, ?, ?, ?> host, Scope scope, Height height, BlockTime time) {
+        OfQuery(ModuleHost<?, ?, ?, ?> host, ExecutionScope scope, Height height, BlockTime time) {
             super(scope.state(), host.schema());
             this.host = host;
             this.scope = scope;
@@ -102,7 +102,7 @@ final class ModuleContexts {
     static class OfBlock extends OfQuery implements WriteContext {
         private final ValidatorSet validators;
 
-        OfBlock(ModuleHost<?, ?, ?, ?> host, Scope scope, BlockContext block) {
+        OfBlock(ModuleHost<?, ?, ?, ?> host, ExecutionScope scope, BlockContext block) {
             super(host, scope, block.height(), block.time());
             this.validators = block.validators();
         }
@@ -150,7 +150,12 @@ final class ModuleContexts {
         private final Transaction transaction;
         private final Sender sender;
 
-        OfCall(ModuleHost<?, ?, ?, ?> host, Scope scope, BlockContext block, Transaction transaction, Sender sender) {
+        OfCall(
+                ModuleHost<?, ?, ?, ?> host,
+                ExecutionScope scope,
+                BlockContext block,
+                Transaction transaction,
+                Sender sender) {
             super(host, scope, block);
             this.transaction = transaction;
             this.sender = sender;

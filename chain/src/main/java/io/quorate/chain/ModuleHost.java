@@ -53,7 +53,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     }
 
     /** Migrates the entries of an earlier version or, if there was none, initializes the module. */
-    void install(Scope scope, Optional<Integer> fromVersion) {
+    void install(ExecutionScope scope, Optional<Integer> fromVersion) {
         run(scope, fromVersion.isPresent() ? "migrate" : "initialize", () -> {
             TableStore store = new TableStore(scope.state(), schema);
             fromVersion.ifPresentOrElse(
@@ -81,7 +81,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     }
 
     /** Asks the module about the checked calls of a transaction. */
-    void admit(Scope scope, BlockTime time, List<ByteString> encoded) {
+    void admit(ExecutionScope scope, BlockTime time, List<ByteString> encoded) {
         // Most modules never look at the calls, so they are decoded on access.
         List<C> calls = new AbstractList<>() {
             @Override
@@ -101,7 +101,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     }
 
     /** Returns whether the scope's changes are to be applied. */
-    boolean beginBlock(Scope scope, BlockContext block) {
+    boolean beginBlock(ExecutionScope scope, BlockContext block) {
         try {
             return run(scope, "beginBlock", () -> {
                 module.beginBlock(new ModuleContexts.OfBlock(this, scope, block));
@@ -116,7 +116,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         }
     }
 
-    Chain.Answer query(Scope scope, Height height, BlockTime time, ByteString encoded) {
+    Chain.Answer query(ExecutionScope scope, Height height, BlockTime time, ByteString encoded) {
         return run(scope, "query", () -> {
             try {
                 Q request = Encoding.decodeStrictly(schema.query(), encoded);
@@ -129,7 +129,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         });
     }
 
-    private <T> T run(Scope scope, String method, Supplier<T> code) {
+    private <T> T run(ExecutionScope scope, String method, Supplier<T> code) {
         T value;
         try {
             value = code.get();

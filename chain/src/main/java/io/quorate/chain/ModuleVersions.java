@@ -110,7 +110,7 @@ final class ModuleVersions {
             return 0;
         }
         GovernanceProto.Upgrade upgrade = due.get();
-        Scope scope = new Scope(state, new WorkMeter(Chain.MAX_BLOCK_WORK));
+        ExecutionScope scope = new ExecutionScope(state, new WorkMeter(Chain.MAX_BLOCK_WORK));
         String failure;
         try {
             Event applied = migrate(scope, upgrade);
@@ -129,7 +129,7 @@ final class ModuleVersions {
         return scope.meter().used();
     }
 
-    private Event migrate(Scope scope, GovernanceProto.Upgrade upgrade) {
+    private Event migrate(ExecutionScope scope, GovernanceProto.Upgrade upgrade) {
         Configuration configuration = new Configuration(rules.genesis(), scope.state());
         List<ModuleSpec> before = configuration.modules();
         List<ModuleSpec> after = configuration.modulesAfter(upgrade);

@@ -1,7 +1,7 @@
 package io.quorate.chain;
 
 import io.quorate.chain.governance.Governance;
-import io.quorate.chain.governance.InstanceRules;
+import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.governance.ModuleChecks;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
@@ -43,7 +43,7 @@ final class Router implements ModuleChecks {
 
     /** A call that was decoded and checked. */
     interface Call {
-        Result execute(Scope scope, BlockContext block, Transaction transaction, Sender sender);
+        Result execute(ExecutionScope scope, BlockContext block, Transaction transaction, Sender sender);
     }
 
     Router(ChainRules rules, List<ModuleSpec> specs, ModuleSource source, ModuleErrors errors) {
@@ -83,7 +83,7 @@ final class Router implements ModuleChecks {
     public boolean acceptsSettings(ModuleSpec spec, WorkMeter meter) {
         try {
             ModuleHost.of(host(spec.name()).orElseThrow().module(), spec, rules, ModuleErrors.IGNORE)
-                    .install(new Scope(key -> Optional.empty(), meter), Optional.empty());
+                    .install(new ExecutionScope(key -> Optional.empty(), meter), Optional.empty());
             return true;
         } catch (IllegalArgumentException | RejectedException e) {
             return false;
@@ -142,7 +142,7 @@ final class Router implements ModuleChecks {
                 return privileged(context -> EvidenceRules.submit(context, call));
             }
             case Members.MODULE -> {
-                return privileged(InstanceRules.decode(operation.getCall()));
+                return privileged(InstanceKeyRules.decode(operation.getCall()));
             }
             case Governance.MODULE -> {
                 if (!alone) {
@@ -165,7 +165,7 @@ final class Router implements ModuleChecks {
         return (scope, block, transaction, sender) -> rule.apply(context(scope, block, transaction, sender));
     }
 
-    private StakingContext context(Scope scope, BlockContext block, Transaction transaction, Sender sender) {
+    private StakingContext context(ExecutionScope scope, BlockContext block, Transaction transaction, Sender sender) {
         return new StakingContext(scope.state(), rules, block, transaction, sender, scope.events());
     }
 }

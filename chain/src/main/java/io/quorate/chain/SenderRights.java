@@ -1,7 +1,7 @@
 package io.quorate.chain;
 
 import io.quorate.chain.governance.Governance;
-import io.quorate.chain.governance.InstanceRules;
+import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.FailureReason;
@@ -52,7 +52,8 @@ final class SenderRights {
                 && transaction.operations().size() == 1
                 && (isAlone(Governance.MODULE, transaction)
                         || SubmitEvidence.isAloneIn(transaction)
-                        || InstanceRules.isRevocation(transaction.operations().get(0)));
+                        || InstanceKeyRules.isRevocation(
+                                transaction.operations().get(0)));
         return sender.active()
                 .map(key -> new Application.Share(key.member().getName(), lane))
                 .orElse(Application.Share.GUEST);

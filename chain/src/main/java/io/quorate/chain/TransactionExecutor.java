@@ -21,13 +21,13 @@ final class TransactionExecutor {
     private static final int MAX_RESULT_BYTES = 1_000_000;
 
     private final Router router;
-    private final Scope scope;
+    private final ExecutionScope scope;
     private final Transaction transaction;
 
     /** The index of the operation that is being decoded or applied. */
     private int current;
 
-    TransactionExecutor(Router router, Scope scope, Transaction transaction) {
+    TransactionExecutor(Router router, ExecutionScope scope, Transaction transaction) {
         this.router = router;
         this.scope = scope;
         this.transaction = transaction;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.protobuf.ByteString;
-import io.quorate.chain.governance.InstanceRules;
+import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.KeyPossession;
@@ -98,7 +98,7 @@ class MemberKeysTest {
         chain.send("c operator", chain.register("c/ci", "ci"));
 
         assertThat(chain.send("b operator", chain.register("c/other", "other"))).isEqualTo("FOREIGN_NAME");
-        assertThat(chain.send("b operator", InstanceRules.revoke("c/ci"))).isEqualTo("FOREIGN_NAME");
+        assertThat(chain.send("b operator", InstanceKeyRules.revoke("c/ci"))).isEqualTo("FOREIGN_NAME");
         assertThat(chain.send("b operator", chain.register("b/ci", "ci"))).isEqualTo("KEY_TAKEN");
         assertThat(chain.ask("b", action -> action.getRevokeKeyBuilder().setAddress(address("c node"))))
                 .isEqualTo("UNKNOWN_KEY");
@@ -250,7 +250,7 @@ class MemberKeysTest {
         Operation request = signed(chain.request("c", action -> action.getLeaveBuilder()), "c owner");
 
         assertThat(Stream.of(
-                        chain.transaction("b operator", InstanceRules.revoke("b/ci")),
+                        chain.transaction("b operator", InstanceKeyRules.revoke("b/ci")),
                         chain.transaction("b node", request),
                         chain.transaction("b operator", write("b/x")),
                         chain.transaction("ci", request)))

@@ -10,7 +10,7 @@ import static io.quorate.ledger.FailureCode.TOO_MANY_KEYS;
 import static io.quorate.ledger.FailureCode.TOO_MANY_OPEN_DECISIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.governance.InstanceRules;
+import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Operation;
@@ -275,7 +275,7 @@ class NamesTest {
         PublicKey cleo = register("charlie/cleo");
         succeed(ALICE, open(RELEASE, "bob/ann", "charlie/cleo"));
         succeed(ann, vote("bob/ann", RELEASE));
-        succeed(BOB, InstanceRules.revoke("bob/ann"));
+        succeed(BOB, InstanceKeyRules.revoke("bob/ann"));
         succeed(cleo, vote("charlie/cleo", RELEASE));
 
         assertThat(result(RELEASE)).contains("approve");

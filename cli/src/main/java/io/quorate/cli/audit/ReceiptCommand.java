@@ -2,8 +2,8 @@ package io.quorate.cli.audit;
 
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ConsistencyOptions;
-import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
@@ -136,10 +136,10 @@ public final class ReceiptCommand implements Callable<Integer> {
     /** A receipt holds the full name, and is checked against the request. */
     private static About completed(About about, RpcClient rpc) throws InterruptedException {
         if (about instanceof About.Decision decision) {
-            return new About.Decision(Namespace.ofNode(rpc).complete(decision.topic()));
+            return new About.Decision(CallerNamespace.ofNode(rpc).complete(decision.topic()));
         }
         return about instanceof About.Key key
-                ? new About.Key(Namespace.ofNode(rpc).complete(key.key()))
+                ? new About.Key(CallerNamespace.ofNode(rpc).complete(key.key()))
                 : about;
     }
 

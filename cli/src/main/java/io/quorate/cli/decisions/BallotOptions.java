@@ -1,6 +1,6 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.cli.rpc.Namespace;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.AccountClient;
@@ -37,7 +37,7 @@ final class BallotOptions {
 
     /** Replaces the names by their full forms, which the commitment covers. */
     void complete(RpcClient client, Optional<AccountClient> account) throws InterruptedException {
-        Namespace own = account.isPresent() ? account.get().namespace() : Namespace.ofNode(client);
+        CallerNamespace own = account.isPresent() ? account.get().namespace() : CallerNamespace.ofNode(client);
         instance = own.complete(instance);
         decision = own.complete(decision);
     }

@@ -7,8 +7,8 @@ import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.module.Operation;
 import io.quorate.cli.options.PolicyOption;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
-import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
@@ -136,7 +136,7 @@ public final class OpenCommand extends ClientCommand<Changed> {
         }
         ObjectNode rules = rules(client.typed("chain.head", QuorateClient::time));
         if (account.isPresent()) {
-            Namespace own = account.get().namespace();
+            CallerNamespace own = account.get().namespace();
             Operation operation = OperationJson.read(rules.put("operation", "openDecision"), own);
             AccountClient.Done done = account.get().perform(operation);
             return account.get().answer(own.complete(decision), done);

@@ -9,8 +9,8 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.NewKey;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.options.KeyProofFile;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
-import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.AccountClient;
@@ -115,7 +115,7 @@ public final class RegisterCommand extends ClientCommand<Registered> {
     /** The key only proves its possession; the node's operator key sends the transaction. */
     private Registered registerOwnKey(AccountClient account, Identity operator, ObjectNode parameters)
             throws InterruptedException {
-        String name = Namespace.of(operator).complete(instance);
+        String name = CallerNamespace.of(operator).complete(instance);
         Signer key = account.account();
         addProof(
                 KeyProofFile.of(key, required(operator.member()), required(operator.ownerKey()), Role.INSTANCE),

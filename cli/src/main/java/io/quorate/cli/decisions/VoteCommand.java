@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Voted;
 import io.quorate.api.text.Quoted;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
-import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.AccountClient;
@@ -58,7 +58,7 @@ public final class VoteCommand extends ClientCommand<Voted> {
     protected Voted execute(RpcClient client, Terminal terminal) throws InterruptedException {
         Optional<AccountClient> account = signing.account(client, terminal);
         if (account.isPresent()) {
-            Namespace own = account.get().namespace();
+            CallerNamespace own = account.get().namespace();
             return voted(account.get()
                     .perform(OperatorException.check(
                             "",

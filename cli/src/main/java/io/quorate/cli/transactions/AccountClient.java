@@ -18,7 +18,7 @@ import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.staking.StakingFailures;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.cli.options.ReceiptTrust;
-import io.quorate.cli.rpc.Namespace;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
 import io.quorate.client.AccessException;
@@ -114,15 +114,15 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
      * The namespace of the account's member. With a known genesis it is proven: a node that named another member could
      * redirect a vote to that member's topic of the same name.
      */
-    public Namespace namespace() throws InterruptedException {
+    public CallerNamespace namespace() throws InterruptedException {
         PublicKey key = account.publicKey().address();
         if (verifier.isEmpty()) {
-            return Namespace.of(
+            return CallerNamespace.of(
                     client.call("system.identity", Json.object().put("publicKey", key.toHex()), Identity.class));
         }
         return verifier.get().genesis().access() == Access.OPEN
-                ? Namespace.NONE
-                : new Namespace(provenKey(verifier.get()).map(MembersProto.Key::getMember));
+                ? CallerNamespace.NONE
+                : new CallerNamespace(provenKey(verifier.get()).map(MembersProto.Key::getMember));
     }
 
     /**

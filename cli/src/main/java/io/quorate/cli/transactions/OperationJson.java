@@ -2,7 +2,7 @@ package io.quorate.cli.transactions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.module.Operation;
-import io.quorate.cli.rpc.Namespace;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
@@ -37,10 +37,10 @@ public final class OperationJson {
             "pruneDecision");
 
     private final JsonNode json;
-    private final Namespace own;
+    private final CallerNamespace own;
     private final Set<String> read = new TreeSet<>(Set.of("operation"));
 
-    private OperationJson(JsonNode json, Namespace own) {
+    private OperationJson(JsonNode json, CallerNamespace own) {
         this.json = json;
         this.own = own;
     }
@@ -50,7 +50,7 @@ public final class OperationJson {
      *
      * @throws OperatorException if the JSON is not a valid operation; the message says why
      */
-    public static Operation read(JsonNode json, Namespace own) {
+    public static Operation read(JsonNode json, CallerNamespace own) {
         OperationJson reader = new OperationJson(json, own);
         String kind = reader.text("operation");
         Operation operation = OperatorException.check(kind + ": ", () -> reader.operation(kind));

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
-import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
@@ -65,7 +65,7 @@ public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
     protected AccountClient.Submitted execute(RpcClient client, Terminal terminal) throws InterruptedException {
         JsonNode json = read(terminal);
         // Errors in the input are reported before any node is called.
-        var unused = operations(json, Namespace.NONE);
+        var unused = operations(json, CallerNamespace.NONE);
         AccountClient account = signing.account(client, terminal)
                 .orElseThrow(
                         () -> OperatorException.usage("--key FILE is required: the transaction is signed locally"));
@@ -82,7 +82,7 @@ public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
         });
     }
 
-    private List<Operation> operations(JsonNode json, Namespace own) {
+    private List<Operation> operations(JsonNode json, CallerNamespace own) {
         List<Operation> operations = new ArrayList<>();
         if (json.isArray()) {
             json.forEach(each -> operations.add(OperationJson.read(each, own)));

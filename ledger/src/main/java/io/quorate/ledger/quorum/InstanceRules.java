@@ -47,17 +47,17 @@ final class InstanceRules {
     }
 
     /** The instance of an id, which must be registered. */
-    static Voter registered(ReadContext context, String id) {
+    static VotingInstance registered(ReadContext context, String id) {
         Optional<String> member = Names.member(id);
         if (member.isEmpty()) {
             Instance guest = Instance.find(context, id).orElseThrow(() -> QuorumFailures.NOT_REGISTERED.reject(id));
-            return new Voter(id, Optional.of(guest.key()), member);
+            return new VotingInstance(id, Optional.of(guest.key()), member);
         }
         Optional<PublicKey> key = context.instanceKey(id);
         if (key.isEmpty() && !context.isInstance(id)) {
             throw QuorumFailures.NOT_REGISTERED.reject(id);
         }
-        return new Voter(id, key, member);
+        return new VotingInstance(id, key, member);
     }
 
     /** The {@link Holder#id} that an instance's votes are charged to. It never changes, whatever its key. */

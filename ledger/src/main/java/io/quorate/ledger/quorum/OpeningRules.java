@@ -30,7 +30,7 @@ final class OpeningRules {
         DecisionRules rules = operation.rules();
         // Otherwise any guest could register a listed id later and vote. A revoked instance may be listed,
         // or its member could veto every opening that has to list it.
-        List<Voter> listed = rules.electorate().instances().stream()
+        List<VotingInstance> listed = rules.electorate().instances().stream()
                 .map(id -> InstanceRules.registered(context, id))
                 .toList();
         if (!context.mayWrite(operation.decision())) {

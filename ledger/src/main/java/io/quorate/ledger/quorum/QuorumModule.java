@@ -111,7 +111,7 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
     }
 
     private static Message instance(ReadContext context, String id) {
-        Voter voter = InstanceRules.registered(context, id);
+        VotingInstance voter = InstanceRules.registered(context, id);
         return context.get(QuorumTables.INSTANCES, id).orElseGet(() -> {
             QuorumProto.Instance.Builder ofMember =
                     QuorumProto.Instance.newBuilder().setId(id);

@@ -48,7 +48,7 @@ final class VotingWeights {
      * The listed instances with their weights. No stake and no grant counts twice, so their sum is within {@link
      * Rules#MAX_WEIGHT}.
      */
-    static List<Elector> electors(CallContext context, DecisionRules rules, List<Voter> listed) {
+    static List<Elector> electors(CallContext context, DecisionRules rules, List<VotingInstance> listed) {
         List<Share> shares = listed.stream()
                 .map(instance -> share(context, rules.weighting(), instance))
                 .toList();
@@ -65,7 +65,7 @@ final class VotingWeights {
     private record Share(String instance, String holder, long weight) {}
 
     // ledger.md, Weights
-    private static Share share(CallContext context, Weighting weighting, Voter instance) {
+    private static Share share(CallContext context, Weighting weighting, VotingInstance instance) {
         String key = instance.key().map(PublicKey::toHex).orElse("");
         if (weighting == Weighting.EQUAL) {
             return new Share(instance.id(), key, 1);

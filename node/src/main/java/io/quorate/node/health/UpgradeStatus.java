@@ -25,7 +25,7 @@ public final class UpgradeStatus {
                         plan.getUpgrade().getModulesList().stream()
                                 .map(UpgradeStatus::module)
                                 .toList(),
-                        Electorate.of(state, set).tally(plan.getReadyList()),
+                        Governors.of(state, set).tally(plan.getReadyList()),
                         chain.unsupported(state, plan.getUpgrade())));
     }
 

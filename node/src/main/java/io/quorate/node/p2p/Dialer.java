@@ -3,7 +3,7 @@ package io.quorate.node.p2p;
 import io.netty.channel.EventLoop;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.memory.BoundedMap;
-import io.quorate.node.p2p.admission.Decision;
+import io.quorate.node.p2p.admission.AdmissionDecision;
 import io.quorate.node.p2p.discovery.PeerBook;
 import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.discovery.Reputation;
@@ -329,7 +329,7 @@ final class Dialer {
     private boolean isRefused(PeerId peer, Target target) {
         Optional<PublicKey> consensusKey =
                 book.record(peer).flatMap(PeerRecord::validator).map(Hello.ValidatorProof::key);
-        return target.fixed.isEmpty() && peerTable.decide(peer, consensusKey) instanceof Decision.Refused;
+        return target.fixed.isEmpty() && peerTable.decide(peer, consensusKey) instanceof AdmissionDecision.Refused;
     }
 
     private boolean hasFailed(Multiaddr address, long now) {

@@ -13,8 +13,8 @@ import io.quorate.node.limits.Lease;
 import io.quorate.node.limits.ReadThrottle;
 import io.quorate.node.limits.Resource;
 import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.p2p.admission.AdmissionDecision;
 import io.quorate.node.p2p.admission.AdmissionPolicy;
-import io.quorate.node.p2p.admission.Decision;
 import io.quorate.node.p2p.admission.Principal;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameKind;
@@ -84,7 +84,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** The connection that replaces this one, and gets its queued messages. */
     private volatile @Nullable PeerConnection successor;
     /** What the admission policy says about the peer. The {@link PeerTable} sets it before it lists the connection. */
-    private volatile Decision decision = new Decision.Provisional();
+    private volatile AdmissionDecision decision = new AdmissionDecision.Provisional();
 
     /** What the connection counts against. It follows the decision. */
     private volatile ResourceScope scope;
@@ -149,7 +149,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 .connection(id.toString());
     }
 
-    Decision decision() {
+    AdmissionDecision decision() {
         return decision;
     }
 
@@ -159,23 +159,23 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /** Admits the peer: when it is registered, and again whenever the decision about it changes. */
-    void admit(Decision admitted) {
+    void admit(AdmissionDecision admitted) {
         decision = admitted;
         scope = scopeOf(admitted.principal());
     }
 
     /** Applies a later decision about the connected peer. Any thread. */
-    void onDecision(Decision next) {
+    void onDecision(AdmissionDecision next) {
         if (closing) {
             return;
         }
-        if (next instanceof Decision.Refused refused) {
+        if (next instanceof AdmissionDecision.Refused refused) {
             Refusal refusal = Refusal.of(refused.cause());
             environment.listener().refused(FailedConnection.of(address, inbound, refusal.reason()));
             refuse(refusal);
             return;
         }
-        boolean wasProvisional = decision instanceof Decision.Provisional;
+        boolean wasProvisional = decision instanceof AdmissionDecision.Provisional;
         admit(next);
         if (wasProvisional) {
             sendKnownPeers();
@@ -273,7 +273,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                                 .equals(environment.identity().nodeKey().publicKey())
                         || policy.relays(record.nodeKey(), record.validator().map(Hello.ValidatorProof::key)))
                 .toList();
-        if (decision instanceof Decision.Admitted && !relayed.isEmpty()) {
+        if (decision instanceof AdmissionDecision.Admitted && !relayed.isEmpty()) {
             sendPeers(PeersMessage.of(relayed));
         }
     }

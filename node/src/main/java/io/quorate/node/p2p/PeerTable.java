@@ -1,8 +1,8 @@
 package io.quorate.node.p2p;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.p2p.admission.AdmissionDecision;
 import io.quorate.node.p2p.admission.AdmissionPolicy;
-import io.quorate.node.p2p.admission.Decision;
 import io.quorate.node.p2p.admission.Principal;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Multiaddr;
@@ -45,7 +45,7 @@ final class PeerTable {
      */
     static final int MAX_NODES_PER_VALIDATOR = 2;
 
-    /** Inbound slots of a closed node for {@linkplain Decision.Provisional provisional} peers. */
+    /** Inbound slots of a closed node for {@linkplain AdmissionDecision.Provisional provisional} peers. */
     static final int PROVISIONAL_SLOTS = 4;
 
     private final PeerId own;
@@ -139,11 +139,11 @@ final class PeerTable {
     }
 
     /** What the policy says about a peer that proves this consensus key. */
-    Decision decide(PeerId peer, Optional<PublicKey> consensusKey) {
+    AdmissionDecision decide(PeerId peer, Optional<PublicKey> consensusKey) {
         return policy.decide(PeerIds.publicKey(peer), consensusKey, isNamed(peer));
     }
 
-    private Decision decide(PeerId peer, Hello hello) {
+    private AdmissionDecision decide(PeerId peer, Hello hello) {
         return decide(peer, hello.validator().map(Hello.ValidatorProof::key));
     }
 
@@ -184,7 +184,7 @@ final class PeerTable {
      * @param remote the connection's remote address
      */
     Optional<Refusal> refusal(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
-        if (decide(peer, hello) instanceof Decision.Refused refused) {
+        if (decide(peer, hello) instanceof AdmissionDecision.Refused refused) {
             return Optional.of(Refusal.of(refused.cause()));
         }
         // A cloned machine must not cut off its original, which could then not tell it that the key is in use.
@@ -328,7 +328,7 @@ final class PeerTable {
      * Whether the peer uses none of the limited slots. Of several peers with the same validator key only the first has
      * the validator's slot. The chain bounds the number of members' nodes, so each may dial in.
      */
-    private boolean hasOwnSlot(PeerId peer, boolean inbound, Hello hello, Decision decision) {
+    private boolean hasOwnSlot(PeerId peer, boolean inbound, Hello hello, AdmissionDecision decision) {
         boolean ofMember = decision.principal() instanceof Principal.Member
                 && (policy.isClosed() || policy.roster().nodeKeys().containsKey(PeerIds.publicKey(peer)));
         return isNamed(peer) || (inbound && ofMember) || (isTrusted(peer, hello) && othersWithKey(peer, hello) == 0);

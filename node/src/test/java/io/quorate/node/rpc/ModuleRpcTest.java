@@ -65,7 +65,7 @@ class ModuleRpcTest {
 
         assertThat(schemas.all())
                 .extracting(ModuleSchema::name)
-                .containsExactly("quorum", "kv", "counter", "staking", "slashing");
+                .containsExactly("quorum", "kv", "counter", "staking", "slashing", "members", "governance");
         assertThat(schemas.table("counter/counts")).isPresent();
     }
 

@@ -30,24 +30,24 @@ public record AdmissionPolicy(Mode mode, Roster roster, boolean fresh) {
      * @param consensusKey the one that the peer has proved, if any
      * @param named whether the operator named the peer
      */
-    public Decision decide(PublicKey nodeKey, Optional<PublicKey> consensusKey, boolean named) {
+    public AdmissionDecision decide(PublicKey nodeKey, Optional<PublicKey> consensusKey, boolean named) {
         Optional<String> member = roster.member(nodeKey, consensusKey);
         if (member.isPresent()) {
-            return new Decision.Admitted(new Principal.Member(member.get()));
+            return new AdmissionDecision.Admitted(new Principal.Member(member.get()));
         }
         // A revoked key may be stolen, so it is no longer the node that the operator meant.
         if (roster.revoked().contains(nodeKey)) {
             return isClosed()
-                    ? new Decision.Refused(Refusal.Cause.KEY_REVOKED)
-                    : new Decision.Admitted(Principal.PUBLIC);
+                    ? new AdmissionDecision.Refused(Refusal.Cause.KEY_REVOKED)
+                    : new AdmissionDecision.Admitted(Principal.PUBLIC);
         }
         if (named) {
-            return new Decision.Admitted(Principal.OPERATOR);
+            return new AdmissionDecision.Admitted(Principal.OPERATOR);
         }
         if (!isClosed()) {
-            return new Decision.Admitted(Principal.PUBLIC);
+            return new AdmissionDecision.Admitted(Principal.PUBLIC);
         }
-        return fresh ? new Decision.Refused(Refusal.Cause.NOT_A_MEMBER) : new Decision.Provisional();
+        return fresh ? new AdmissionDecision.Refused(Refusal.Cause.NOT_A_MEMBER) : new AdmissionDecision.Provisional();
     }
 
     public boolean isClosed() {

@@ -3,7 +3,7 @@ package io.quorate.node.rpc.builtin;
 import com.google.protobuf.ByteString;
 import io.quorate.api.rpc.LedgerAnswers.Registered;
 import io.quorate.api.rpc.LedgerAnswers.Revoked;
-import io.quorate.chain.governance.InstanceRules;
+import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.members.MemberFailures;
 import io.quorate.chain.members.Members;
@@ -56,7 +56,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         }
         List<String> granted =
                 prefixes.or(() -> known.map(MemberInstance::prefixes)).orElse(List.of());
-        var unused = Arguments.valid("prefixes", () -> InstanceRules.requirePrefixes(granted));
+        var unused = Arguments.valid("prefixes", () -> InstanceKeyRules.requirePrefixes(granted));
         OwnKey key = own.isPresent() ? own.get() : create(name, member);
         MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
         call.getRegisterInstanceBuilder()
@@ -74,7 +74,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     CompletableFuture<RpcAnswer<Revoked>> revoke(String name) throws RpcException {
         var unused = operatorsMember(name);
         return calls.send(
-                keys.account(), InstanceRules.revoke(name), done -> new Revoked(name, done.height(), done.id()));
+                keys.account(), InstanceKeyRules.revoke(name), done -> new Revoked(name, done.height(), done.id()));
     }
 
     /** Refuses what the chain would refuse, before a key file is created for it. */

@@ -5,7 +5,7 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.LedgerAnswers.Registered;
 import io.quorate.api.rpc.LedgerAnswers.Revoked;
-import io.quorate.chain.governance.InstanceRules;
+import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.module.Names;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -57,7 +57,7 @@ final class RegisterMethods {
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
             @Doc(
                             "it may open and write the names of its member that begin with one of these; default: none, or with newKey those that it has")
-                    @Values(max = InstanceRules.MAX_PREFIXES)
+                    @Values(max = InstanceKeyRules.MAX_PREFIXES)
                     Optional<List<Prefix>> prefixes,
             @Doc("the whole key of an instance that signs for itself; requires proof") Optional<PublicKey> publicKey,
             @Doc("that key's proof of possession, for this member and the role instance") Optional<Bytes> proof,
@@ -86,7 +86,7 @@ final class RegisterMethods {
     }
 
     private record Prefix(
-            @Values(max = InstanceRules.MAX_PREFIX_BYTES) String text) {}
+            @Values(max = InstanceKeyRules.MAX_PREFIX_BYTES) String text) {}
 
     @RpcFunction(value = "system.revoke", signed = true, scope = Scope.ADMIN)
     @Doc(

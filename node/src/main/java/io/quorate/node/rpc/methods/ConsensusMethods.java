@@ -32,9 +32,9 @@ import java.util.Optional;
 /** The methods {@code consensus.state} and {@code consensus.validators}, answered from the replica's latest snapshot. */
 final class ConsensusMethods {
     private final NodeService node;
-    private final Members names;
+    private final SetMembers names;
 
-    ConsensusMethods(NodeService node, Members names) {
+    ConsensusMethods(NodeService node, SetMembers names) {
         this.node = node;
         this.names = names;
     }

@@ -26,9 +26,9 @@ import java.util.Optional;
 /** The method {@code consensus.evidence}: proven faults of validators and their penalties. */
 final class EvidenceMethods {
     private final NodeService node;
-    private final Members names;
+    private final SetMembers names;
 
-    EvidenceMethods(NodeService node, Members names) {
+    EvidenceMethods(NodeService node, SetMembers names) {
         this.node = node;
         this.names = names;
     }

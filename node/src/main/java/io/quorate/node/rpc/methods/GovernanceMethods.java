@@ -23,7 +23,7 @@ import io.quorate.chain.proto.GovernanceProto.Approval;
 import io.quorate.chain.proto.GovernanceProto.ProposalState;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.node.health.Electorate;
+import io.quorate.node.health.Governors;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
@@ -93,11 +93,11 @@ record GovernanceMethods(NodeService node, StateReads reads) {
         return new ProposalReader(
                 new Proposals(state),
                 set,
-                Electorate.of(state, set),
+                Governors.of(state, set),
                 asOf.timeMillis().millis());
     }
 
-    private record ProposalReader(Proposals proposals, ValidatorSet set, Electorate electorate, long nowMillis) {
+    private record ProposalReader(Proposals proposals, ValidatorSet set, Governors electorate, long nowMillis) {
         boolean isOpen(ProposalState state) {
             return status(state).equals(ProposalLine.OPEN);
         }

@@ -42,7 +42,7 @@ public final class Methods {
         VoteRates rates = new VoteRates(config.votesPerMinute(), clocks.nanos());
         SignedCalls calls =
                 new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), rates);
-        Members names = new Members(node.names());
+        SetMembers names = new SetMembers(node.names());
         Stream<Object> general = Stream.of(
                 new TransactionMethods(node, submitter, timeout, builtIn, reads, lookup),
                 new ModuleMethods(node, reads, account, calls),

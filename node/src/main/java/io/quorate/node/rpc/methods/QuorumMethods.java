@@ -35,10 +35,10 @@ final class QuorumMethods {
     private static final int MAX_NODES = 10_000;
 
     private final NodeService node;
-    private final Members names;
+    private final SetMembers names;
     private final InstantSource clock;
 
-    QuorumMethods(NodeService node, Members names, InstantSource clock) {
+    QuorumMethods(NodeService node, SetMembers names, InstantSource clock) {
         this.node = node;
         this.names = names;
         this.clock = clock;

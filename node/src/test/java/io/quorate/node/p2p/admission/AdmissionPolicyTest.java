@@ -27,8 +27,8 @@ class AdmissionPolicyTest {
 
     private final AdmissionPolicy closed = new AdmissionPolicy(Mode.CLOSED, ROSTER, true);
 
-    private static Decision member(String name) {
-        return new Decision.Admitted(new Principal.Member(name));
+    private static AdmissionDecision member(String name) {
+        return new AdmissionDecision.Admitted(new Principal.Member(name));
     }
 
     @ParameterizedTest
@@ -37,7 +37,7 @@ class AdmissionPolicyTest {
         AdmissionPolicy policy = new AdmissionPolicy(mode, ROSTER, true);
         assertThat(policy.decide(ACME_NODE, NONE, false)).isEqualTo(member("acme"));
         assertThat(policy.decide(ACME_NODE, NONE, true)).isEqualTo(member("acme"));
-        assertThat(policy.decide(UNKNOWN, NONE, true)).isEqualTo(new Decision.Admitted(Principal.OPERATOR));
+        assertThat(policy.decide(UNKNOWN, NONE, true)).isEqualTo(new AdmissionDecision.Admitted(Principal.OPERATOR));
     }
 
     @Test
@@ -48,7 +48,7 @@ class AdmissionPolicyTest {
 
     @Test
     void anUnknownNodeIsRefusedWhateverKeyItProves() {
-        Decision refused = new Decision.Refused(Refusal.Cause.NOT_A_MEMBER);
+        AdmissionDecision refused = new AdmissionDecision.Refused(Refusal.Cause.NOT_A_MEMBER);
         assertThat(closed.decide(UNKNOWN, NONE, false)).isEqualTo(refused);
         assertThat(closed.decide(UNKNOWN, Optional.of(ACME_NODE), false)).isEqualTo(refused);
         assertThat(closed.decide(BOLT_VALIDATOR, NONE, false)).isEqualTo(refused);
@@ -57,22 +57,22 @@ class AdmissionPolicyTest {
     @Test
     void withoutFreshFinalityAnUnknownNodeIsProvisional() {
         assertThat(new AdmissionPolicy(Mode.CLOSED, ROSTER, false).decide(UNKNOWN, NONE, false))
-                .isEqualTo(new Decision.Provisional());
+                .isEqualTo(new AdmissionDecision.Provisional());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aRevokedKeyIsRefusedEvenAsABootnode(boolean fresh) {
         assertThat(new AdmissionPolicy(Mode.CLOSED, ROSTER, fresh).decide(REVOKED, NONE, true))
-                .isEqualTo(new Decision.Refused(Refusal.Cause.KEY_REVOKED));
+                .isEqualTo(new AdmissionDecision.Refused(Refusal.Cause.KEY_REVOKED));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"OPEN_NODE", "OPEN_CHAIN"})
     void anOpenNodeAdmitsUnknownAndRevokedKeysAsThePublic(Mode mode) {
         AdmissionPolicy open = new AdmissionPolicy(mode, ROSTER, false);
-        assertThat(open.decide(UNKNOWN, NONE, false)).isEqualTo(new Decision.Admitted(Principal.PUBLIC));
-        assertThat(open.decide(REVOKED, NONE, true)).isEqualTo(new Decision.Admitted(Principal.PUBLIC));
+        assertThat(open.decide(UNKNOWN, NONE, false)).isEqualTo(new AdmissionDecision.Admitted(Principal.PUBLIC));
+        assertThat(open.decide(REVOKED, NONE, true)).isEqualTo(new AdmissionDecision.Admitted(Principal.PUBLIC));
     }
 
     @ParameterizedTest

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class MembersTest {
     @Test
     void aValidatorIsKnownByItsKeyOfGenesisWhateverTheSetHasNow() {
-        Members members = new Members(
+        SetMembers members = new SetMembers(
                 new ValidatorNames(Chains.load("local4"), epoch -> Optional.empty(), () -> key -> Optional.empty()));
         NamedValidator bob = new NamedValidator(new ValidatorIndex(7), Optional.of("bob"));
         NamedValidator dave = new NamedValidator(new ValidatorIndex(8), Optional.of("dave"));

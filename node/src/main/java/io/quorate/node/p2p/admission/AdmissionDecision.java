@@ -5,7 +5,7 @@ import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.types.Message;
 
 /** What the {@link AdmissionPolicy} says about a peer. */
-public sealed interface Decision {
+public sealed interface AdmissionDecision {
     /** Whose share the connection uses. */
     default Principal principal() {
         return Principal.PUBLIC;
@@ -18,7 +18,7 @@ public sealed interface Decision {
     boolean receives(Message message);
 
     /** The peer takes part in everything. */
-    record Admitted(Principal principal) implements Decision {
+    record Admitted(Principal principal) implements AdmissionDecision {
         @Override
         public boolean sends(Message message) {
             return true;
@@ -34,7 +34,7 @@ public sealed interface Decision {
      * The peer is unknown, but may be a member in blocks that this node lacks. It may offer finalizations and what they
      * prove, and is served nothing.
      */
-    record Provisional() implements Decision {
+    record Provisional() implements AdmissionDecision {
         @Override
         public boolean sends(Message message) {
             return message instanceof Message.StatusMessage
@@ -56,7 +56,7 @@ public sealed interface Decision {
     }
 
     /** The peer may not be connected. This is no fault: one of the two nodes may be behind. */
-    record Refused(Refusal.Cause cause) implements Decision {
+    record Refused(Refusal.Cause cause) implements AdmissionDecision {
         @Override
         public boolean sends(Message message) {
             return false;

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 
 /** The members whose approval counts in a validator set, and the power that a quorum of the whole set needs. */
-public record Electorate(List<Voter> voters, VotingPower quorum) {
-    public static Electorate of(ReadableState state, ValidatorSet set) {
-        return new Electorate(
+public record Governors(List<Voter> voters, VotingPower quorum) {
+    public static Governors of(ReadableState state, ValidatorSet set) {
+        return new Governors(
                 new Members(state)
                         .all().stream()
                                 .map(member -> new Voter(

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names validators in results: by their index in the set, and by their name. */
-record Members(ValidatorNames names) {
+record SetMembers(ValidatorNames names) {
 
     List<NamedValidator> all(ValidatorSet set, Predicate<ValidatorIndex> which) {
         return set.indexes().stream()

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The changes, events and work of one transaction, upkeep call or query. It also remembers a failed read of the state, so
  * that a module cannot turn a storage error into a result by catching it. Not thread-safe.
  */
-final class Scope {
+final class ExecutionScope {
     private final Overlay state;
     private final List<Event> events = new ArrayList<>();
     private final ReadableState base;
@@ -22,11 +22,11 @@ final class Scope {
     private @Nullable Throwable readFailure;
 
     /** A scope with the work limit of a transaction. */
-    Scope(ReadableState base) {
+    ExecutionScope(ReadableState base) {
         this(base, new WorkMeter(Chain.MAX_TRANSACTION_WORK));
     }
 
-    Scope(ReadableState base, WorkMeter meter) {
+    ExecutionScope(ReadableState base, WorkMeter meter) {
         this.base = key -> read(base, key);
         this.state = new Overlay(this.base, meter);
     }

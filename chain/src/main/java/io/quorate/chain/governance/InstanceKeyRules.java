@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The calls of the chain's module "members": an operator key registers and revokes its member's instances. */
-public final class InstanceRules {
+public final class InstanceKeyRules {
     public static final int MAX_PREFIXES = 8;
     public static final int MAX_PREFIX_BYTES = 64;
 
-    private InstanceRules() {}
+    private InstanceKeyRules() {}
 
     /** The call that revokes the key of an instance, by its full name. */
     public static Operation revoke(String instance) {

@@ -9,4 +9,4 @@ import java.util.Optional;
  * @param key the key that votes for it now; empty if that was revoked
  * @param member empty for a guest's instance
  */
-record Voter(String id, Optional<PublicKey> key, Optional<String> member) {}
+record VotingInstance(String id, Optional<PublicKey> key, Optional<String> member) {}

@@ -11,16 +11,16 @@ import java.util.Optional;
  *
  * @param member empty on an open chain, and for a key of no member
  */
-public record Namespace(Optional<String> member) {
+public record CallerNamespace(Optional<String> member) {
     /** Leaves every name as it is. */
-    public static final Namespace NONE = new Namespace(Optional.empty());
+    public static final CallerNamespace NONE = new CallerNamespace(Optional.empty());
 
-    public static Namespace of(Identity identity) {
-        return identity.access() == Access.OPEN ? NONE : new Namespace(identity.member());
+    public static CallerNamespace of(Identity identity) {
+        return identity.access() == Access.OPEN ? NONE : new CallerNamespace(identity.member());
     }
 
     /** The namespace of the member whose operator key the node has. */
-    public static Namespace ofNode(RpcClient client) throws InterruptedException {
+    public static CallerNamespace ofNode(RpcClient client) throws InterruptedException {
         return of(client.call("system.identity", Identity.class));
     }
 

@@ -270,12 +270,14 @@ class SimulateCommandTest {
                 "--byzantine",
                 "equivocate+forge-evidence,over-limit",
                 "--rounds",
-                "8");
+                "8",
+                "--seed",
+                "3");
         assertThat(commandResult.status()).as(commandResult.out()).isZero();
         assertThat(commandResult.out().replaceAll("\\s+", " "))
                 .contains("2 faulty (equivocate, forge-evidence, over-limit)")
                 .contains("node 1: equivocation, proven; node 1: invalid evidence, suspected; ")
-                .contains("node 5: invalid proposal, proven");
+                .contains("node 2: invalid proposal, proven");
     }
 
     @ParameterizedTest

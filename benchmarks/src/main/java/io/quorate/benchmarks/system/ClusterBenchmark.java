@@ -25,7 +25,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code scripts/benchmark cluster}: measures a network of four validators, or two builds of it in turns. */
+/** {@code scripts/benchmark cluster}: measures a network of four validators, or several chains in turns. */
 @Command(
         name = "scripts/benchmark cluster",
         mixinStandardHelpOptions = true,
@@ -33,14 +33,10 @@ import picocli.CommandLine.Spec;
         header = "Measure a network of four validators on this machine.",
         description = "Prints a table of medians, each with the lowest and the highest value.")
 public final class ClusterBenchmark implements Callable<Integer> {
-    @Option(names = "--build", hidden = true, description = "The source tree of the first build.")
+    @Option(names = "--build", hidden = true, description = "The source tree of this build.")
     private Path build = Path.of("");
 
-    @Option(
-            names = "--against",
-            paramLabel = "DIR",
-            description = "Another built source tree, measured in turns; for HOUR, at the same time.")
-    private Optional<Path> against = Optional.empty();
+    
 
     @Option(
             names = "--chain",
@@ -64,11 +60,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
                             + " but COLD and HOUR again.")
     private long keys;
 
-    @Option(
-            names = "--writing-minutes",
-            paramLabel = "N",
-            description = "With --keys: stop writing after N minutes, and measure a slow build with fewer keys.")
-    private long writingMinutes = Long.MAX_VALUE;
+    
 
     @Option(
             names = "--short",
@@ -78,41 +70,29 @@ public final class ClusterBenchmark implements Callable<Integer> {
     @Parameters(paramLabel = "ROW", description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all but HOUR.")
     private List<Row> rows = List.copyOf(EnumSet.complementOf(EnumSet.of(Row.HOUR)));
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+    
 
     private final List<MeasuredCluster> clusters = new ArrayList<>();
 
     private ClusterBenchmark() {}
 
     public static void main(String[] arguments) {
-        System.exit(new CommandLine(new ClusterBenchmark())
-                .setExecutionExceptionHandler((exception, line, result) -> {
-                    System.err.println("scripts/benchmark: " + exception);
-                    return 1;
-                })
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .execute(arguments));
+        Commands.run(new ClusterBenchmark(), arguments);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (writingMinutes < 1 || (writingMinutes != Long.MAX_VALUE && keys <= 0)) {
-            throw new ParameterException(spec.commandLine(), "--writing-minutes needs --keys, and an N of at least 1.");
-        }
+        
         String machine = Figures.machine();
         for (String chain : chains) {
-            clusters.add(MeasuredCluster.of(build, build, chain));
-            if (against.isPresent()) {
-                clusters.add(MeasuredCluster.of(against.get(), build, chain));
-            }
+            clusters.add(MeasuredCluster.of(ClusterPlan.of(build, chain)));
         }
         Figures figures =
-                new Figures(clusters.stream().map(MeasuredCluster::toString).toList());
+                new Figures(chains);
         try {
             measure(figures);
         } finally {
-            new PrintStream(System.out, true, StandardCharsets.UTF_8).println(figures.table() + "\n" + machine);
+            Commands.print(figures.table() + "\n" + machine);
         }
         return 0;
     }
@@ -128,11 +108,11 @@ public final class ClusterBenchmark implements Callable<Integer> {
             return;
         }
         for (MeasuredCluster cluster : clusters) {
-            System.err.println(cluster + ": warming up");
+            
             cluster.start();
             // Four JVMs on two cores need five minutes of JIT compilation. Until then throughput is halved.
             Duration warmup = Duration.ofSeconds(brief ? 30 : 300);
-            var unused = cluster.load(Duration.ZERO, warmup, "--clients", Row.CLIENTS, "--keys", Row.FEW_KEYS);
+            cluster.warmUp(warmup, "--clients", Row.CLIENTS, "--keys", Row.FEW_KEYS);
         }
         for (Row row : warm) {
             measure(row, "", figures);
@@ -154,12 +134,11 @@ public final class ClusterBenchmark implements Callable<Integer> {
         }
     }
 
-    /** Writes new keys until there are enough, or until the time for that is over. */
+    /** Writes new keys until there are enough. */
     private void fill(MeasuredCluster cluster) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        long minutes = 0;
-        while (cluster.keys() < keys && minutes < writingMinutes) {
-            // A slow build needs more than the usual time-out for so many operations.
+        while (cluster.keys() < keys) {
+            // A slow machine needs more than the usual time-out for so many operations.
             var unused = cluster.load(
                     Duration.ZERO,
                     Duration.ofSeconds(40),
@@ -169,7 +148,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
                     "32",
                     "--timeout",
                     "60s");
-            minutes = Duration.ofNanos(System.nanoTime() - start).toMinutes();
+            long minutes = Duration.ofNanos(System.nanoTime() - start).toMinutes();
             System.err.println(
                     String.format(Locale.ROOT, "%s: %,d keys after %d min", cluster, cluster.keys(), minutes));
         }
@@ -180,7 +159,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
                 ? new Row.Effort(Duration.ofSeconds(6), 4, Duration.ofMinutes(1))
                 : new Row.Effort(Duration.ofSeconds(10), 7, Duration.ofHours(1));
         if (row == Row.HOUR) {
-            // In turns, each build would take an hour, and would share the machine with different work.
+            // In turns, each chain would take an hour, and would share the machine with different work.
             inParallel(index -> row.measure(clusters.get(index), effort, sink(index, prefix, figures)));
             return;
         }
@@ -192,13 +171,8 @@ public final class ClusterBenchmark implements Callable<Integer> {
         }
     }
 
-    private Row.Sink sink(int index, String prefix, Figures figures) {
-        return (figure, value) -> {
-            System.err.println(clusters.get(index) + ": " + prefix + figure + ": " + Figures.number(value));
-            synchronized (figures) {
-                figures.add(prefix + figure, index, value);
-            }
-        };
+    private static Row.Sink sink(int index, String prefix, Figures figures) {
+        return (figure, value) -> figures.sink(index).add(prefix + figure, value);
     }
 
     private interface Measurement {

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.system;
 
+import java.util.stream.IntStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.time.LocalDate;
@@ -20,11 +21,17 @@ final class Figures {
         this.builds = List.copyOf(builds);
     }
 
-    void add(String figure, int build, double value) {
+    synchronized void add(String figure, int build, double value) {
         of(figure).get(build).add(value);
     }
 
-    /** Adds a figure with the values of another, in percent of the median of a third. */
+    /** Adds values to a column, and prints each at once. Thread-safe. */
+Row.Sink sink(int build) { return (figure, value) -> {
+System.err.println(builds.get(build) + ": " + figure + ": " + number(value)); add(figure, build, value); }; }
+
+double medianOf(String figure, int build) { return median(of(figure).get(build)); }
+
+/** Adds a figure with the values of another, in percent of the median of a third. */
     void addPercent(String figure, String part, String whole) {
         for (int build = 0; build < builds.size(); build++) {
             for (double value : of(part).get(build)) {
@@ -57,7 +64,7 @@ final class Figures {
             out.append("| ").append(figure);
             each.forEach(ofBuild -> out.append(" | ").append(cell(ofBuild)));
             if (builds.size() == 2) {
-                double ratio = median(each.get(0)) / median(each.get(1));
+                double ratio = medianRatio(each.get(0), each.get(1));
                 out.append(" | ").append(Double.isNaN(ratio) ? "-" : String.format(Locale.ROOT, "%.2f", ratio));
             }
             out.append(" |\n");
@@ -65,7 +72,11 @@ final class Figures {
         return out.toString();
     }
 
-    private static String cell(List<Double> values) {
+    /** Values of the same run share the machine's noise, so they are divided first. */
+private static double medianRatio(List<Double> first, List<Double> second) {
+return median(IntStream.range(0, Math.min(first.size(), second.size())).mapToObj(run -> first.get(run) / second.get(run)).toList()); }
+
+private static String cell(List<Double> values) {
         return values.isEmpty()
                 ? "-"
                 : number(median(values))

@@ -13,11 +13,12 @@ import java.time.Duration;
  * @param p50 latency in milliseconds
  * @param p99 latency in milliseconds
  * @param keys new keys in the state
+ * @param finalized transactions that became final
  * @param lost transactions that failed, or were due and never sent
  * @param micros CPU time of all validators per finalized transaction
  */
-record Load(double rate, double operations, double p50, double p99, long keys, long lost, double micros) {
-    static final Load NONE = new Load(0, 0, 0, 0, 0, 0, Double.NaN);
+record Load(double rate, double operations, double p50, double p99, long keys, long finalized, long lost, double micros) {
+    static final Load NONE = new Load(0, 0, 0, 0, 0, 0, 0, Double.NaN);
 
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -41,7 +42,7 @@ record Load(double rate, double operations, double p50, double p99, long keys, l
                         written,
                         result.at("/load/senders").asLong()
                                 * result.at("/load/keysPerSender").asLong()),
-                transactions.path("failed").asLong()
+                finalized, transactions.path("failed").asLong()
                         + transactions.path("unsent").asLong(),
                 cpu.toNanos() / 1e3 / finalized);
     }

@@ -1,5 +1,11 @@
 package io.quorate.benchmarks.system;
 
+import io.quorate.crypto.signature.PublicKey;
+import java.util.Set;
+import java.net.ConnectException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.net.URI;
+import java.io.InputStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -28,8 +34,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The validators of a development chain or of a new {@link #TESTNET}, each a process of the same build, on free loopback ports and with a temporary
- * base path. They have the options that the launcher gives every node.
+ * The validators of a {@link ClusterPlan}, each a process that its build's launcher starts, on free loopback ports and with a
+ * temporary base path.
  */
 final class MeasuredCluster implements AutoCloseable {
     private static final List<DevelopmentKeys> KEYS =
@@ -39,7 +45,7 @@ final class MeasuredCluster implements AutoCloseable {
     /** Below those that the system gives to clients: a validator must find its port free when it starts again. */
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(20_000);
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final int LOG_LINES = 30;
 
     /** The chain, unless another one is chosen. */
@@ -48,49 +54,43 @@ final class MeasuredCluster implements AutoCloseable {
     /** In place of a chain: a network of {@code quorate testnet}, which only its members may write to. */
     static final String TESTNET = "testnet";
 
-    /** The rate that the last search found; 0 if none. */
+    /** In place of a chain: a {@link GeneratedChain}. */
+static final String GENERATED = "generated";
+
+/** The rate that the last search found; 0 if none. */
     double highestRate;
 
-    private final Path build;
-    private final Path generator;
-    private final String chain;
+    private final ClusterPlan plan; private final int size;
     private final TemporaryDirectory directory;
     private final List<Integer> ports = new ArrayList<>();
-    private final Process[] validators = new Process[SIZE];
+    private final Process[] validators;
+private final List<PublicKey> nodeKeys = new ArrayList<>();
+private final List<DelayProxy> proxies = new CopyOnWriteArrayList<>();
     private final List<Process> started = new ArrayList<>();
     private long keys;
     private boolean closed;
 
-    private MeasuredCluster(Path build, Path generator, String chain) throws IOException {
-        this.build = build;
-        this.generator = generator;
-        this.chain = chain;
+    private MeasuredCluster(ClusterPlan plan) throws IOException { this.plan = plan; this.size = plan.builds().size(); this.validators = new Process[size];
         this.directory = TemporaryDirectory.create();
     }
 
-    /**
-     * The cluster of a source tree, which is built first if need be. No validator runs yet.
-     *
-     * @param generator the source tree whose {@code quorate bench} makes the load
-     * @param chain the name or the genesis file of a chain whose validators are alice, bob, charlie and dave; or {@link #TESTNET}
-     */
-    static MeasuredCluster of(Path build, Path generator, String chain) throws IOException, InterruptedException {
-        MeasuredCluster cluster = new MeasuredCluster(build, generator, chain);
+    /** Creates a cluster, and builds its source trees if need be. No validator runs yet. */
+static MeasuredCluster of(ClusterPlan plan) throws IOException, InterruptedException { MeasuredCluster cluster = new MeasuredCluster(plan);
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "benchmark-stop"));
-        if (cluster.run(List.of("--version"), ProcessBuilder.Redirect.DISCARD).waitFor() != 0) {
+        for (Path build : Set.copyOf(plan.builds())) { if (cluster.run(build, List.of("--version"), ProcessBuilder.Redirect.DISCARD).waitFor() != 0) {
             throw new IOException(build + " is not a source tree that can be built");
         }
-        return cluster;
+        } return cluster;
     }
 
     /** A new cluster of the same build and chain. */
     MeasuredCluster another() throws IOException, InterruptedException {
-        return of(build, generator, chain);
+        return of(plan);
     }
 
-    /** Starts all validators, and returns when they answer. */
+    /** Starts all validators, and returns when each is connected to all others. */
     void start() throws IOException, InterruptedException {
-        while (ports.size() < 3 * SIZE) {
+        while (ports.size() < 3 * size) {
             try (ServerSocket socket =
                     new ServerSocket(NEXT_PORT.getAndIncrement(), 1, InetAddress.getLoopbackAddress())) {
                 ports.add(socket.getLocalPort());
@@ -102,7 +102,7 @@ final class MeasuredCluster implements AutoCloseable {
             var unused = command(
                     "testnet",
                     "--validators",
-                    Integer.toString(SIZE),
+                    Integer.toString(size),
                     "--output",
                     testnet().toString(),
                     "--hosts",
@@ -114,16 +114,38 @@ final class MeasuredCluster implements AutoCloseable {
                     "--prometheus-ports",
                     portList(2));
         }
-        for (int i = 0; i < SIZE; i++) {
+        if (isGenerated()) {
+nodeKeys.addAll(GeneratedChain.write(Path.of(chain()), IntStream.range(0, size).mapToObj(this::basePath).toList()));
+} else { KEYS.forEach(each -> nodeKeys.add(each.node().publicKey())); }
+for (int i = 0; i < size && !plan.linkDelay().isZero(); i++) { proxies.add(new DelayProxy(ports.get(i), plan.linkDelay())); }
+for (int i = 0; i < size; i++) {
             start(i);
         }
-        for (int i = 0; i < SIZE; i++) {
-            awaitRpc(i);
-        }
-    }
+        for (int i = 0; i < size; i++) {
+            awaitRpc(i); }
+for (int i = 0; i < size; i++) { int index = i;
+await(index, "does not connect to all others", () -> metric(index, "network_peers") >= size - 1); } }
+
+/** Two nodes keep one connection. So none bypasses the proxies if these carry one for each pair. */
+void awaitProxiedLinks() throws IOException, InterruptedException {
+await(0, "and its peers are not all connected through the proxies", () -> proxies.stream().mapToInt(DelayProxy::connections).sum() == size * (size - 1) / 2); }
+
+/** Waits until every validator has the blocks that any has now. */
+void awaitCaughtUp() throws IOException, InterruptedException {
+long highest = 0;
+for (int i = 0; i < size; i++) { highest = Math.max(highest, height(i)); }
+long target = highest;
+for (int i = 0; i < size; i++) { int index = i; await(index, "does not catch up", () -> height(index) >= target); } }
+
+private boolean isGenerated() { return plan.chain().equals(GENERATED); }
+
+private String chain() { return isGenerated() ? directory.path().resolve("genesis.json").toString() : plan.chain(); }
+
+private Path basePath(int index) { return directory.path().resolve(name(index)); }
+
 
     private boolean isTestnet() {
-        return chain.equals(TESTNET);
+        return plan.chain().equals(TESTNET);
     }
 
     private Path testnet() {
@@ -136,13 +158,13 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** The ports of all validators for one purpose. */
     private String portList(int purpose) {
-        return ports.subList(purpose * SIZE, (purpose + 1) * SIZE).stream()
+        return ports.subList(purpose * size, (purpose + 1) * size).stream()
                 .map(Object::toString)
                 .collect(Collectors.joining(","));
     }
 
     private String name(int index) {
-        return isTestnet() ? "validator-" + (index + 1) : KEYS.get(index).id();
+        return isTestnet() || isGenerated() ? "validator-" + (index + 1) : KEYS.get(index).id();
     }
 
     /** Starts a validator, for the first time or again. */
@@ -152,32 +174,30 @@ final class MeasuredCluster implements AutoCloseable {
                 : developmentNode(index);
         ProcessBuilder.Redirect log = ProcessBuilder.Redirect.appendTo(
                 directory.path().resolve(name(index) + ".log").toFile());
-        validators[index] = run(command, log);
+        validators[index] = run(plan.builds().get(index), command, log);
     }
 
     private List<String> developmentNode(int index) {
-        DevelopmentKeys keys = KEYS.get(index);
-        String bootnode = "/ip4/127.0.0.1/tcp/" + ports.get(0) + "/p2p/"
-                + PeerIds.of(KEYS.get(0).node().publicKey());
-        List<String> command = new ArrayList<>(List.of("node", "--" + keys.id(), "--validator", "--chain", chain));
-        command.addAll(
-                List.of("--base-path", directory.path().resolve(keys.id()).toString()));
+        List<String> command = new ArrayList<>(List.of("node", "--validator", "--chain", chain()));
+command.add((isGenerated() ? "--name=" : "--") + name(index));
+command.addAll(List.of("--base-path", basePath(index).toString()));
         command.addAll(
                 List.of("--listen-addr", "127.0.0.1", "--port", ports.get(index).toString()));
-        command.addAll(List.of("--rpc-port", ports.get(SIZE + index).toString()));
-        command.addAll(List.of("--prometheus-port", ports.get(2 * SIZE + index).toString()));
+        command.addAll(List.of("--rpc-port", ports.get(size + index).toString()));
+        command.addAll(List.of("--prometheus-port", ports.get(2 * size + index).toString()));
         command.add("--exit-with-parent");
-        if (index > 0) {
-            command.addAll(List.of("--bootnodes", bootnode));
-        }
-        return command;
-    }
+        if (!proxies.isEmpty()) {
+// Otherwise peers would learn the direct address.
+command.addAll(List.of("--public-addr", address(index))); }
+for (int peer = 0; peer < index; peer++) { command.addAll(List.of("--bootnodes", address(peer) + "/p2p/" + PeerIds.of(nodeKeys.get(peer)))); }
+return command; }
 
-    private synchronized Process run(List<String> arguments, ProcessBuilder.Redirect output) throws IOException {
+private String address(int index) { return "/ip4/127.0.0.1/tcp/" + (proxies.isEmpty() ? ports.get(index) : proxies.get(index).port()); }
+
+    private synchronized Process run(Path tree, List<String> arguments, ProcessBuilder.Redirect output) throws IOException {
         if (closed) {
             throw new IOException("the benchmark is being stopped");
         }
-        Path tree = arguments.get(0).equals("bench") ? generator : build;
         List<String> command =
                 new ArrayList<>(List.of(tree.resolve("scripts/quorate").toString()));
         command.addAll(arguments);
@@ -185,8 +205,7 @@ final class MeasuredCluster implements AutoCloseable {
         builder.redirectError(arguments.get(0).equals("node") ? output : ProcessBuilder.Redirect.INHERIT);
         builder.environment().keySet().removeIf(variable -> variable.startsWith("QUORATE_"));
         if (arguments.get(0).equals("node")) {
-            // The launchers of older builds leave out the optimizing compiler for a development key.
-            builder.environment().put("QUORATE_JAVA_OPTS", "-XX:TieredStopAtLevel=4");
+            builder.environment().putAll(plan.environment());
         }
         Process process = builder.start();
         started.add(process);
@@ -207,7 +226,7 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** Something that a validator is expected to reach. */
     interface Condition {
-        boolean holds() throws InterruptedException;
+        boolean holds() throws IOException, InterruptedException;
     }
 
     /** Waits for a condition. Fails with the validator's log if it ends or takes too long. */
@@ -262,7 +281,7 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     private String url(int index) {
-        return "http://127.0.0.1:" + ports.get(SIZE + index);
+        return "http://127.0.0.1:" + ports.get(size + index);
     }
 
     /** Loads the validators that run with {@code quorate bench} and these options. */
@@ -274,12 +293,17 @@ final class MeasuredCluster implements AutoCloseable {
         return load;
     }
 
-    /** Starts a load in the background. */
+    /** A load that is not measured. */
+void warmUp(Duration time, String... options) throws IOException, InterruptedException {
+if (!time.isZero()) { System.err.println(this + ": warming up for " + time.toSeconds() + " s");
+var unused = load(Duration.ZERO, time, options); } }
+
+/** Starts a load in the background. */
     Process bench(List<String> urls, Duration warmup, Duration duration, String... options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("bench", "--json"));
         if (Files.exists(testnet())) {
             // Each member has its own quota, and its own share of the mempool.
-            for (int index = 0; index < SIZE; index++) {
+            for (int index = 0; index < size; index++) {
                 arguments.addAll(List.of("--key", testnetFile(index, "data/keystore/account.json")));
                 arguments.addAll(List.of("--passphrase-file", testnetFile(index, "passphrase")));
             }
@@ -287,11 +311,11 @@ final class MeasuredCluster implements AutoCloseable {
         arguments.addAll(List.of("--warmup", warmup.toSeconds() + "s", "--duration", duration.toSeconds() + "s"));
         arguments.addAll(List.of(options));
         urls.forEach(url -> arguments.addAll(List.of("--rpc", url)));
-        return run(arguments, ProcessBuilder.Redirect.PIPE);
+        return run(plan.generator(), arguments, ProcessBuilder.Redirect.PIPE);
     }
 
     List<String> urls() {
-        return IntStream.range(0, SIZE)
+        return IntStream.range(0, size)
                 .filter(index -> validators[index].isAlive())
                 .mapToObj(this::url)
                 .toList();
@@ -307,7 +331,7 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** Loads a new development network, as soon as it answers. */
     Load loadDevnet(Duration duration, String... options) throws IOException, InterruptedException {
-        Process devnet = run(List.of("devnet"), ProcessBuilder.Redirect.PIPE);
+        Process devnet = run(plan.generator(), List.of("devnet"), ProcessBuilder.Redirect.PIPE);
         try (BufferedReader lines = devnet.inputReader(StandardCharsets.UTF_8)) {
             List<String> urls = new ArrayList<>();
             for (String line = lines.readLine(); line != null && !line.isBlank(); line = lines.readLine()) {
@@ -337,7 +361,7 @@ final class MeasuredCluster implements AutoCloseable {
     /** Runs a short command, and returns how many milliseconds it took. */
     double command(String... arguments) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        if (run(List.of(arguments), ProcessBuilder.Redirect.DISCARD).waitFor() != 0) {
+        if (run(plan.generator(), List.of(arguments), ProcessBuilder.Redirect.DISCARD).waitFor() != 0) {
             throw new IOException("quorate " + String.join(" ", arguments) + " failed");
         }
         return (System.nanoTime() - start) / 1e6;
@@ -375,12 +399,28 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     static long residentMegabytes(long pid) throws IOException {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/status"))) {
-            return lines.filter(line -> line.startsWith("VmRSS:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024 / 1_000_000)
-                    .sum();
-        }
-    }
+        return Usage.procField(pid, "status", "VmRSS") * 1024 / 1_000_000; }
+
+/** What these validators have used since their start, on average. */
+Usage meanUsage(int... indexes) throws IOException { Usage sum = Usage.NONE;
+for (int index : indexes) { sum = sum.plus(Usage.of(validators[index].toHandle())); }
+return sum.per(indexes.length); }
+
+/** Bytes that a validator has sent to peers, on average, without the overhead of TLS and TCP. */
+double meanSentBytes() throws IOException, InterruptedException {
+// A node updates this metric once a second.
+TimeUnit.SECONDS.sleep(1);
+double sum = 0;
+for (int index = 0; index < size; index++) { sum += metric(index, "network_bytes_total{direction=\"out\""); }
+return sum / size; }
+
+/** The sum of the samples that begin like this; not a number if there is none, or the port is not open. */
+private double metric(int index, String prefix) throws IOException {
+URI address = URI.create("http://127.0.0.1:" + ports.get(2 * size + index) + "/metrics");
+try (InputStream in = address.toURL().openStream()) {
+return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith(prefix))
+.mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).reduce(Double::sum).orElse(Double.NaN);
+} catch (ConnectException e) { return Double.NaN; } }
 
     /** Processor time that the running validators have used, in user and system mode. */
     private Duration cpu() {
@@ -412,7 +452,7 @@ final class MeasuredCluster implements AutoCloseable {
                     process.destroyForcibly().waitFor();
                 }
             }
-            directory.close();
+            directory.close(); for (DelayProxy proxy : proxies) { proxy.close(); }
         } catch (IOException e) {
             System.err.println("cannot delete " + directory.path() + ": " + e.getMessage());
         } catch (InterruptedException e) {
@@ -423,6 +463,6 @@ final class MeasuredCluster implements AutoCloseable {
 
     @Override
     public String toString() {
-        return chain.equals(CHAIN) ? build.toString() : build + " " + chain;
+        return plan.chain() + " of " + plan.builds().stream().distinct().map(Path::toString).collect(Collectors.joining(" and "));
     }
 }

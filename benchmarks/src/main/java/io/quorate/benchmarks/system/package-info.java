@@ -2,7 +2,8 @@
  * Measures what no single operation shows, run by {@code scripts/benchmark}: whole networks, and a state that grows.
  *
  * <pre>
- *   ClusterBenchmark --runs--> Row --loads--> MeasuredCluster, one of each build --Load--> Figures
+ *   ClusterBenchmark --runs--> Row --loads--> MeasuredCluster --Load--> Figures
+ *   CompareBenchmark, ValidatorsBenchmark, LinksBenchmark --ClusterPlan--> MeasuredCluster --Load, Usage--> Figures, Plot
  *   StateBenchmark --commits--> the store of a node
  * </pre>
  *

@@ -8,19 +8,19 @@ import org.junit.jupiter.api.Test;
 
 class FiguresTest {
     @Test
-    void showsMediansTheirSpreadAndTheRatioOfTwoBuilds() {
+    void showsMediansTheirSpreadAndTheMedianRatioOfTheirRuns() {
         Figures figures = new Figures(List.of("new", "old"));
         for (double value : new double[] {900, 3_000, 1_000}) {
             figures.add("transactions/s", 0, value);
         }
-        figures.add("transactions/s", 1, 400);
+        for (double value : new double[] {300, 400, 500}) { figures.add("transactions/s", 1, value); }
         figures.add("latency, ms", 0, 2);
         figures.add("latency, ms", 0, 3);
 
         assertThat(figures.table()).isEqualTo("""
                         | figure | new | old | ratio |
                         |---|---|---|---|
-                        | transactions/s | 1,000 (900..3,000) | 400 | 2.50 |
+                        | transactions/s | 1,000 (900..3,000) | 400 (300..500) | 3.00 |
                         | latency, ms | 2.5 (2.0..3.0) | - | - |
                         """);
     }
@@ -56,6 +56,6 @@ class FiguresTest {
                  "latencyMillis": {"p50": 4.5, "p99": 9}, "transactions": {"final": 200, "failed": 1, "unsent": 2},
                  "load": {"operations": 2, "senders": 16, "keysPerSender": 20}}""", Duration.ofMillis(100));
 
-        assertThat(load).isEqualTo(new Load(50.5, 101, 4.5, 9, 320, 3, 500));
+        assertThat(load).isEqualTo(new Load(50.5, 101, 4.5, 9, 320, 200, 3, 500));
     }
 }

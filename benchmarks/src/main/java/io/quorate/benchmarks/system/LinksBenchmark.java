@@ -1,0 +1,62 @@
+package io.quorate.benchmarks.system;
+
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Command;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.List;
+
+/** {@code scripts/benchmark links}: how many link delays a client waits. */
+@Command(name = "scripts/benchmark links", mixinStandardHelpOptions = true, sortOptions = false,
+        header = "Measure four validators whose links have a delay, with one client.", description = "The client reaches its validator without delay.")
+public final class LinksBenchmark implements Callable<Integer> {
+
+    @Option(names = "--build", hidden = true, description = "The source tree of this build.")
+    private Path build = Path.of("");
+
+    @Option(names = "--delay", paramLabel = "MILLISECONDS", description = "One-way delay of a link. Default: 50.")
+    private int delayMillis = 50;
+
+    @Option(names = "--warmup", paramLabel = "SECONDS", description = "Load on each new network before it is measured. Default: 15.")
+    private Duration warmup = Duration.ofSeconds(15);
+
+    @Option(names = "--duration", paramLabel = "SECONDS", description = "Length of a run. Default: 8.")
+    private Duration duration = Duration.ofSeconds(8);
+
+    @Option(names = "--runs", paramLabel = "N", description = "Runs of each measurement. Default: 3.")
+    private int runs = 3;
+
+    private LinksBenchmark() {}
+
+    public static void main(String[] arguments) {
+        Commands.run(new LinksBenchmark(), arguments);
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (delayMillis < 1) {
+            throw new IllegalArgumentException("--delay must be at least 1");
+        }
+        String machine = Figures.machine();
+        Figures figures = new Figures(List.of("links of " + delayMillis + " ms"));
+        Row.Sink sink = figures.sink(0);
+        try (MeasuredCluster cluster = MeasuredCluster.of(ClusterPlan.of(build, MeasuredCluster.CHAIN).withLinkDelay(Duration.ofMillis(delayMillis)))) {
+            cluster.start();
+            // One client makes too few transactions for Java to compile their code.
+            cluster.warmUp(warmup, "--clients", "32");
+            cluster.awaitProxiedLinks();
+            for (int run = 0; run < runs; run++) {
+                Load load = cluster.load(Duration.ofSeconds(1), duration);
+                cluster.awaitProxiedLinks();
+                sink.add("one client: p50, ms", load.p50());
+                sink.add("one client: p99, ms", load.p99());
+                sink.add("one client: p50, link delays", load.p50() / delayMillis);
+                sink.add("one client: p99, link delays", load.p99() / delayMillis);
+            }
+        }
+        Commands.print(figures.table() + "\n" + machine);
+        return 0;
+    }
+}

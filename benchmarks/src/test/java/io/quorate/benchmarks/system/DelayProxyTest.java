@@ -1,0 +1,31 @@
+package io.quorate.benchmarks.system;
+
+import org.junit.jupiter.api.Test;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Random;
+import java.io.IOException;
+import java.time.Duration;
+import java.net.InetAddress;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class DelayProxyTest {
+    @Test
+    void forwardsBytesInOrderAndTheEndOfEachDirection() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        byte[] bytes = new byte[200_000];
+        new Random(1).nextBytes(bytes);
+        try (ServerSocket server = new ServerSocket(0, 1, loopback);
+                DelayProxy proxy = new DelayProxy(server.getLocalPort(), Duration.ofMillis(5));
+                Socket client = new Socket(loopback, proxy.port());
+                Socket accepted = server.accept()) {
+            client.getOutputStream().write(bytes);
+            client.shutdownOutput();
+            accepted.getOutputStream().write(accepted.getInputStream().readAllBytes());
+            assertThat(proxy.connections()).isOne();
+            accepted.shutdownOutput();
+
+            assertThat(client.getInputStream().readAllBytes()).isEqualTo(bytes);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.quorate.benchmarks.system;
+
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class PlotTest {
+    @Test
+    void powersOfTenAreEvenlySpacedOnALogarithmicAxis() {
+        Plot plot = new Plot("keys", Plot.Scale.LOGARITHMIC);
+        plot.add("cost", 100_000, 0);
+        plot.add("cost", 10_000_000, 50);
+        plot.add("cost", 1_000_000, 10);
+
+        assertThat(plot.svg()).contains("points='55,220 185,185 315,45'", ">100K<", ">1M<", ">10M<", ">50<");
+    }
+
+    @Test
+    void eachFigureHasAChartWhoseLinearAxesBeginAtZero() {
+        Plot plot = new Plot("validators", Plot.Scale.LINEAR);
+        plot.add("a < b", 5, 2);
+        plot.add("a < b", 25, 10);
+        plot.add("c", 4, 0);
+
+        assertThat(plot.svg()).contains("width='680'", "a &lt; b", "points='107,185 315,45'", "points='315,220'");
+    }
+}

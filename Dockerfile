@@ -7,6 +7,8 @@
 #   docker run -d --name alice -v alice:/var/lib/quorate -p 30333:30333 -p 127.0.0.1:9944:9944 \
 #       quorate --alice --validator --chain local --rpc-external --rpc-behind-proxy
 #
+# The node takes three quarters of the limit of docker run --memory, from 512MB to 4GB. QUORATE_MEMORY sets another size.
+#
 # The RPC listens on the container's own loopback address unless --rpc-external is given. That needs --rpc-tls-cert, or
 # --rpc-behind-proxy as here: then the port speaks plain HTTP, so publish it on loopback only. Callers send a token, such
 # as the one in rpc-token of the base path: see docs/rpc-access.md.

@@ -27,7 +27,7 @@ final class UnexpectedFailure {
                             ? "cannot create a thread: raise ulimit -u, TasksMax, or the container's"
                                     + " limits for processes and memory"
                             : "Java is out of memory (" + message
-                                    + "): increase the heap, for example with QUORATE_JAVA_OPTS=-Xmx2g");
+                                    + "): raise --memory for a node, or the heap of another command with QUORATE_JAVA_OPTS=-Xmx2g");
         }
         if (cause instanceof UnsatisfiedLinkError) {
             return Optional.of("cannot load a native library (" + message

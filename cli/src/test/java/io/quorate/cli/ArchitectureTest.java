@@ -139,7 +139,8 @@ class ArchitectureTest {
         assertLayers(
                 "node",
                 "transport",
-                "memory limits",
+                "memory",
+                "limits",
                 "http p2p health",
                 "config dashboard",
                 "log metrics snapshot",

@@ -32,7 +32,7 @@ class LauncherTest {
         Files.createFile(home.resolve("cli-1.jar"));
         Path java = Files.createDirectories(home.resolve("java"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
-        program(Files.createDirectory(java.resolve("bin")).resolve("java"), "echo \"$@\"");
+        program(Files.createDirectory(java.resolve("bin")).resolve("java"), "case $* in *MemoryOptions*2GB) echo -Xmx2g;; *MemoryOptions*) echo -Xmx1g;; *) echo \"$@\";; esac");
     }
 
     private static void program(Path file, String line) throws IOException {
@@ -83,7 +83,7 @@ class LauncherTest {
         Programs.Ran ran = launch("--alice");
 
         assertThat(ran.err()).isEmpty();
-        assertThat(ran.out()).startsWith("-Dall -Dyes -cp ").endsWith("io.quorate.cli.Main --alice\n");
+        assertThat(ran.out()).startsWith("-Dall -Dyes -Xmx1g -cp ").endsWith("io.quorate.cli.Main --alice\n");
     }
 
     @Test
@@ -213,13 +213,7 @@ class LauncherTest {
     }
 
     @Test
-    void aSmallContainerIsWarnedOf() throws Exception {
-        Assumptions.assumeTrue(shell("unshare -rm true").status() == 0, "a process gets no mounts of its own here");
-
-        Programs.Ran ran = shell("unshare -rm sh -ec \"mount -t tmpfs none /sys/fs/cgroup;"
-                + " echo 268435456 >/sys/fs/cgroup/memory.max; $0\"");
-
-        assertThat(ran.err()).contains("this container may use 268 MB");
-        assertThat(ran.status()).isZero();
+    void theOptionsForANodesMemoryComeBeforeThoseOfTheOperator() throws Exception {
+assertThat(shell("QUORATE_JAVA_OPTS=-Xmn8m $0 --memory 2GB").out()).contains(" -Xmx2g -Xmn8m -cp ");
     }
 }

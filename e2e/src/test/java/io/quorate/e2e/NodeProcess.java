@@ -60,7 +60,9 @@ final class NodeProcess implements AutoCloseable {
                 .removeIf(variable -> variable.startsWith("QUORATE_")
                         || variable.endsWith("JAVA_OPTIONS")
                         || variable.equals("JAVA_TOOL_OPTIONS"));
-        builder.environment().put("XDG_STATE_HOME", OperatorTokens.STATE_HOME.toString());
+        // The same limits on every machine.
+builder.environment().put("QUORATE_MEMORY", "512MB");
+builder.environment().put("XDG_STATE_HOME", OperatorTokens.STATE_HOME.toString());
         return new NodeProcess(builder.start(), out, err);
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.node.memory.MachineMemory;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.cli.genesis.DevelopmentMembers;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.NewModuleOptions;
@@ -66,7 +68,8 @@ final class Devnet implements AutoCloseable {
         List<String> jars = modules.copyTo(directory).stream()
                 .map(name -> "--module=" + directory.resolve(name))
                 .toList();
-        int bootnodePort = 0;
+        MemoryBudget memory = MemoryBudget.byDefault(MachineMemory.read(), count);
+int bootnodePort = 0;
         for (Identity identity : identities) {
             ValidatorProcess.Ports own = new ValidatorProcess.Ports(ports.from(FIRST_PORT), ports.from(FIRST_RPC_PORT));
             Optional<String> bootnode = bootnodePort == 0
@@ -85,7 +88,7 @@ final class Devnet implements AutoCloseable {
                         identity.name(),
                         chain,
                         own,
-                        bootnode));
+                        bootnode, memory));
             }
         }
         for (ValidatorProcess validator : validators) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.cli.rpc.RpcClient;
@@ -62,13 +63,14 @@ final class ValidatorProcess {
 
     /** Starts the process. It may still fail afterwards. */
     static ValidatorProcess start(
-            Path directory, List<String> identity, String name, String chain, Ports ports, Optional<String> bootnode) {
+            Path directory, List<String> identity, String name, String chain, Ports ports, Optional<String> bootnode, MemoryBudget memory) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
+command.addAll(memory.javaOptions(inherited)); command.addAll(inherited);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.quorate.cli.Main", "node"));
         command.addAll(identity);
-        command.addAll(List.of("--validator", "--chain", chain));
+        command.addAll(List.of("--validator", "--chain", chain, "--memory", memory.toString()));
         command.addAll(List.of("--base-path", directory.resolve(name).toString()));
         command.addAll(List.of("--listen-addr", "127.0.0.1", "--port", String.valueOf(ports.peers())));
         command.addAll(List.of("--rpc-port", String.valueOf(ports.rpc())));

@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
@@ -40,7 +41,7 @@ public record NodeConfig(
         Voting voting,
         Rpc rpc,
         Metrics metrics,
-        LogConfig log) {
+        LogConfig log, MemoryBudget memory) {
     /** An Ed25519 key, or the address of a longer one. */
     private static final Pattern OWNER_ADDRESS = Pattern.compile("\\p{XDigit}{64}(\\p{XDigit}{4})?");
 
@@ -256,8 +257,7 @@ public record NodeConfig(
                 network,
                 voting,
                 rpc,
-                metrics,
-                log);
+                metrics, log, settings.get(Setting.MEMORY));
     }
 
     private static Identity identity(

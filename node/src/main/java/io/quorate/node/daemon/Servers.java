@@ -1,5 +1,6 @@
 package io.quorate.node.daemon;
 
+import io.quorate.node.memory.MemoryBudget;
 import io.netty.util.NetUtil;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.node.config.Chains;
@@ -69,7 +70,7 @@ final class Servers implements AutoCloseable {
             StartupLog.writeOmissions(config, PeerIds.of(node.keys().node().publicKey()));
             RpcAccess access = RpcAccess.load(config, operatorToken);
             opened.push(access);
-            RpcConfig settings = settings(config.rpc()).withAccess(access.rules());
+            RpcConfig settings = settings(config.rpc(), config.memory()).withAccess(access.rules());
             // Before the port answers, so that a waiting command never meets the new node with the old token.
             access.publishOperatorToken(settings.bind().getPort());
             RpcServer rpc = rpc(settings, node, config);
@@ -114,10 +115,10 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    private static RpcConfig settings(NodeConfig.Rpc rpc) {
+    private static RpcConfig settings(NodeConfig.Rpc rpc, MemoryBudget memory) {
         return RpcConfig.at(rpc.listen())
                 .withVotesPerMinute(rpc.votesPerMinute())
-                .withHttp(HttpLimits.DEFAULT.withConnections(OpenFiles.connections(rpc.connections())));
+                .withHttp(HttpLimits.DEFAULT.within(memory).withConnections(OpenFiles.connections(rpc.connections())));
     }
 
     private static RpcServer rpc(RpcConfig settings, Node node, NodeConfig config) {

@@ -1,5 +1,6 @@
 package io.quorate.node.limits;
 
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.limits.ResourceScope.Level;
 import io.quorate.node.transport.Clocks;
 import java.util.Map;
@@ -10,20 +11,24 @@ import java.util.stream.Stream;
 
 /** The limits of one node: what each scope uses of each {@link Resource}. Thread-safe. */
 public final class LimitTree {
-    private final Clocks clocks;
+    private final Clocks clocks; private final MemoryBudget memory;
     private final Map<Resource, Capacity> capacities = new ConcurrentHashMap<>();
     private final Map<Resource, Rate> rates = new ConcurrentHashMap<>();
     private final Map<Counted, LongAdder> exceeded = new ConcurrentHashMap<>();
 
     private record Counted(Resource resource, Level branch) {}
 
-    public LimitTree(Clocks clocks) {
-        this.clocks = clocks;
-    }
+    /** A tree whose queues have their full size. */
+public LimitTree(Clocks clocks) { this(clocks, MemoryBudget.FULL_QUEUES); }
+
+public LimitTree(Clocks clocks, MemoryBudget memory) { this.clocks = clocks; this.memory = memory; }
+
+/** The budget from which the limits in bytes follow. */
+public MemoryBudget memory() { return memory; }
 
     /** A resource that is held. */
     public Capacity capacity(Resource resource) {
-        return capacities.computeIfAbsent(resource, first -> new Capacity(resource.limit(), counter(resource)));
+        return capacities.computeIfAbsent(resource, first -> new Capacity(resource.limit(memory), counter(resource)));
     }
 
     /** Sets the numbers of a resource that is held. Call this before its first use. */

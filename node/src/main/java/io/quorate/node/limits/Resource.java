@@ -1,5 +1,6 @@
 package io.quorate.node.limits;
 
+import io.quorate.node.memory.MemoryBudget;
 import static io.quorate.node.limits.ResourceScope.Level.CLIENT;
 import static io.quorate.node.limits.ResourceScope.Level.HANDSHAKES;
 import static io.quorate.node.limits.ResourceScope.Level.MEMBER;
@@ -17,21 +18,21 @@ import java.util.Locale;
  * from the settings of its server.
  */
 public enum Resource {
-    // Held, in bytes.
+    // Held, in bytes. A second number is the least to which a small --memory reduces each amount.
 
     /** Messages of peers that have not arrived completely. The longest that any chain allows has 12 MiB. */
-    PARTIAL_MESSAGES(Limit.of(MEMBERS, mib(24)).and(PUBLIC, mib(16))),
+    PARTIAL_MESSAGES(Limit.of(MEMBERS, mib(24)).and(PUBLIC, mib(16)), mib(16)),
     /** Votes, certificates and proposals that wait for a verifier. The largest block takes 32 MiB of memory. */
-    CONSENSUS_QUEUE(Limit.of(MEMBERS, mib(40)).and(PUBLIC, mib(16))),
+    CONSENSUS_QUEUE(Limit.of(MEMBERS, mib(40)).and(PUBLIC, mib(16)), mib(32)),
     /** Blocks, and the transactions of members, that wait for a verifier. They must not displace proposals. */
-    BULK_QUEUE(Limit.of(MEMBERS, mib(40)).and(PUBLIC, mib(40))),
+    BULK_QUEUE(Limit.of(MEMBERS, mib(40)).and(PUBLIC, mib(40)), mib(32)),
     /** Transactions of public peers that wait for {@link #TRANSACTION_BYTES}. */
-    TRANSACTION_QUEUE(Limit.of(PUBLIC, mib(16))),
-    /** Messages of an epoch whose validators are not known yet. */
-    NEXT_EPOCH(Limit.of(NODE, mib(24))),
+    TRANSACTION_QUEUE(Limit.of(PUBLIC, mib(16)), mib(4)),
+    /** Messages of an epoch whose validators are not known yet. What does not fit is fetched later. */
+    NEXT_EPOCH(Limit.of(NODE, mib(24)), mib(8)),
     /** Messages that wait for the thread of snapshots. */
     SNAPSHOT_QUEUE(Limit.NONE),
-    /** Messages that wait until a peer reads them. */
+    /** Messages that wait until a peer reads them. Never reduced: one member must not be able to take all. */
     SEND_QUEUE(Limit.of(MEMBERS, mib(48)).and(MEMBER, mib(16)).and(PUBLIC, mib(32))),
     /** Requests until they are answered, and their answers until they are sent. */
     RPC_BUFFERS(Limit.NONE),
@@ -89,11 +90,16 @@ public enum Resource {
     @SuppressWarnings("ImmutableEnumChecker") // a record that copies its map
     private final Limit limit;
 
-    Resource(Limit limit) {
-        this.limit = limit;
-    }
+    private final long least;
 
-    /** The numbers, unless a server sets its own. */
+Resource(Limit limit) { this(limit, Long.MAX_VALUE); }
+
+Resource(Limit limit, long least) { this.limit = limit; this.least = least; }
+
+/** The numbers of a node with this much memory. */
+Limit limit(MemoryBudget memory) { return limit.map(full -> memory.scale(full, least)); }
+
+    /** The full numbers, unless a server sets its own. */
     public Limit limit() {
         return limit;
     }

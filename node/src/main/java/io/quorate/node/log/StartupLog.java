@@ -1,5 +1,6 @@
 package io.quorate.node.log;
 
+import io.quorate.node.memory.MachineMemory;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.NodeConfig;
@@ -13,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The first lines of a node's log: its name and chain, its validators, and whether it votes. */
+/** The first lines of a node's log: its name and chain, its validators, whether it votes, and its memory. */
 public final class StartupLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
@@ -43,6 +44,8 @@ public final class StartupLog {
                                         : "holds validator key {}, and votes only once the validator set names it: see quorate validator status",
                                 signer.publicKey().brief()),
                         () -> LOG.info("follows the chain without voting"));
+LOG.info("memory {}", config.memory().describe(Runtime.getRuntime().maxMemory()));
+config.memory().shortage(MachineMemory.read()).ifPresent(LOG::warn);
     }
 
     /** Warns of features that are unavailable but do not prevent the start. */

@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
@@ -108,7 +109,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
                 Optional.empty(),
                 new Observer() {});
         return new Replica(
-                new ReplicaConfig(genesis, Wiring.MEMPOOL),
+                new ReplicaConfig(genesis, Wiring.mempool(MemoryBudget.MINIMUM)),
                 ports,
                 new Verifier(genesis.chain(), votes, SignatureSchemes.ed25519(), new SeenTransactions(8)));
     }

@@ -47,7 +47,7 @@ final class StoreOpener implements AutoCloseable {
     }
 
     private Optional<RocksBlockStore> read() {
-        return Stores.findReadOnly(base, genesis, RocksLimits.DEFAULT);
+        return Stores.findReadOnly(base, genesis, RocksLimits.within(config.memory().store()));
     }
 
     void check() {
@@ -94,7 +94,7 @@ final class StoreOpener implements AutoCloseable {
         }
         Optional<RocksBlockStore> checked = stored;
         stored = Optional.empty();
-        return Stores.open(base, genesis, RocksLimits.DEFAULT, checked);
+        return Stores.open(base, genesis, RocksLimits.within(config.memory().store()), checked);
     }
 
     private boolean fetches(Height head) {

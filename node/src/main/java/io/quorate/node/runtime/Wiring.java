@@ -1,5 +1,7 @@
 package io.quorate.node.runtime;
 
+import io.quorate.node.memory.FullCollections;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.chain.Chain;
@@ -64,6 +66,7 @@ import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.sync.ValidatorLag;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.SigningState;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
@@ -83,9 +86,6 @@ import java.util.stream.Stream;
  * replica's thread start last, when everything that they call exists.
  */
 final class Wiring {
-    /** A few seconds of a typical network's throughput: more pending transactions would only wait longer. */
-    static final MempoolConfig MEMPOOL = new MempoolConfig(10_000, 32L << 20, 4_000);
-
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     final Genesis genesis;
@@ -111,7 +111,7 @@ final class Wiring {
     final Termination termination = new Termination();
     final Inbox inbox = new Inbox();
 
-    final LimitTree limits = new LimitTree(Clocks.system());
+    final LimitTree limits;
     private final PeerLog peerLog = new PeerLog(System::nanoTime);
     private final VerifierPool verifierPool;
     private final HealthLog healthLog = new HealthLog(System::nanoTime);
@@ -125,7 +125,8 @@ final class Wiring {
      * @param resources collects everything that is opened; the caller closes it, also if this constructor fails
      */
     Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Resources resources) {
-        this.genesis = config.genesis();
+        this.genesis = config.genesis(); this.limits = new LimitTree(Clocks.system(), config.memory());
+MempoolConfig mempool = mempool(config.memory());
         LoadedChain loaded = Chains.load(genesis, config.modules());
 
         BasePath base = resources.add(BasePath.lock(config.storage().basePath()));
@@ -207,7 +208,7 @@ final class Wiring {
                 System::nanoTime,
                 InstantSource.system());
         BacklogLimit backlog = new BacklogLimit(
-                MEMPOOL.transactions(), () -> published.snapshot().backlog().longest(), System::nanoTime);
+                mempool.transactions(), () -> published.snapshot().backlog().longest(), System::nanoTime);
         this.transactionIntake = new TransactionIntake(
                 verifier,
                 inbox,
@@ -242,7 +243,7 @@ final class Wiring {
         Observer observer = new Observers(
                 List.of(instruments.observer(), new LogObserver(names), recent, activity, lag),
                 List.of(certified, verifierPool, transactionIntake, backlog, finalityWaiters, termination));
-        ReplicaConfig replicaConfig = new ReplicaConfig(genesis, MEMPOOL)
+        ReplicaConfig replicaConfig = new ReplicaConfig(genesis, mempool)
                 .withDoppelgangerCheck(config.voting().doppelgangerCheck())
                 .haltingAt(config.voting().haltHeight());
         ReplicaPorts replicaPorts = new ReplicaPorts(
@@ -297,7 +298,10 @@ final class Wiring {
         schedule(resources);
     }
 
-    private void schedule(Resources resources) {
+    /** A few seconds of a typical network's throughput: more pending transactions would only wait longer. At least one block. */
+static MempoolConfig mempool(MemoryBudget memory) { return new MempoolConfig(10_000, memory.scale(32L << 20, Parameters.MAX_LIMITS.bytes()), 4_000); }
+
+private void schedule(Resources resources) { events.every(CHECK_INTERVAL, FullCollections.check());
         events.every(CHECK_INTERVAL, this::report);
         events.every(CHECK_INTERVAL, this::reportUpgrade);
         events.every(CHECK_INTERVAL, peerLog::summarize);

@@ -32,7 +32,8 @@ public record LocalNodes(Path directory) {
                 "127.0.0.1",
                 "port",
                 "0"));
-        settings.putAll(more);
+        settings.put("memory", "512MB");
+settings.putAll(more);
         return NodeConfig.of(Settings.of(Optional.empty(), Map.of(), settings), Map.of());
     }
 

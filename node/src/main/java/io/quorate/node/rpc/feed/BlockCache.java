@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.node.memory.MemoryBudget;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,7 +16,9 @@ final class BlockCache {
     private record Cached(FinalBlock block, long bytes) {}
 
     private final Map<Long, Cached> blocks = new LinkedHashMap<>(2 * MAX_BLOCKS, 1, true);
-    private long bytes;
+    private final long maxBytes; private long bytes;
+
+BlockCache(MemoryBudget memory) { this.maxBytes = memory.scale(MAX_BYTES, 0); }
 
     Optional<FinalBlock> get(long height) {
         return Optional.ofNullable(blocks.get(height)).map(Cached::block);
@@ -27,7 +30,7 @@ final class BlockCache {
         blocks.put(block.block().height().number(), added);
         bytes += added.bytes();
         Iterator<Cached> oldest = blocks.values().iterator();
-        while (blocks.size() > MAX_BLOCKS || (bytes > MAX_BYTES && blocks.size() > 1)) {
+        while (blocks.size() > MAX_BLOCKS || (bytes > maxBytes && blocks.size() > 1)) {
             bytes -= oldest.next().bytes();
             oldest.remove();
         }

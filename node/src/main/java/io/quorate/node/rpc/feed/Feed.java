@@ -56,7 +56,7 @@ public final class Feed implements AutoCloseable {
     private final Capacity slots;
     private final Set<Subscriber> subscribers = ConcurrentHashMap.newKeySet();
     /** Cache of the newest blocks, which most subscribers need at the same time. Used by the feed's thread only. */
-    private final BlockCache recent = new BlockCache();
+    private final BlockCache recent;
 
     /**
      * Creates the feed of a node's final blocks.
@@ -68,7 +68,7 @@ public final class Feed implements AutoCloseable {
         this.node = node;
         this.limits = limits;
         this.nanos = nanos;
-        this.budget = budget;
+        this.budget = budget; this.recent = new BlockCache(node.limits().memory());
         this.slots = node.limits().capacity(Resource.SUBSCRIPTIONS, Limit.ofCallers(limits.total()));
         this.thread = new ScheduledThreadPoolExecutor(1, task -> {
             Thread worker = new Thread(task, "rpc-feed");

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.node.memory.MemoryBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.EmptyBlocks;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class BlockCacheTest {
     private static final Event OF_ONE_MEGABYTE = new Event("test", new TreeMap<>(Map.of("value", "x".repeat(1 << 20))));
 
-    private final BlockCache cache = new BlockCache();
+    private final BlockCache cache = new BlockCache(MemoryBudget.FULL_QUEUES);
 
     @Test
     void keepsTheEightBlocksThatWereUsedLast() {

@@ -1,0 +1,27 @@
+package io.quorate.node.limits;
+
+import io.quorate.node.transport.Clocks;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.quorate.node.memory.MemoryBudget;
+import io.quorate.protocol.gossip.CatchUp;
+import org.junit.jupiter.params.provider.EnumSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class LimitTreeTest {
+    private final LimitTree tree = new LimitTree(Clocks.system(), MemoryBudget.MINIMUM);
+    private final ResourceScope member = ResourceScope.nodesOf("alice");
+
+    /** The protocol's LimitsTest shows that the largest block takes less than the memory for downloads. */
+    @ParameterizedTest
+    @EnumSource(names = {"CONSENSUS_QUEUE", "BULK_QUEUE"})
+    void withTheLeastMemoryAQueueShrinksToTheLargestBlock(Resource queue) {
+        assertThat(tree.capacity(queue).reserve(member, CatchUp.MAX_WAITING_BYTES)).isPresent();
+        assertThat(tree.capacity(queue).reserve(member, 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PARTIAL_MESSAGES", "SEND_QUEUE"})
+    void withTheLeastMemoryTheLongestMessageIsReceivedAndSent(Resource buffer) {
+        assertThat(tree.capacity(buffer).reserve(member, 12 << 20)).isPresent();
+    }
+}

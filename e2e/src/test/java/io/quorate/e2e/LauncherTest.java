@@ -10,7 +10,6 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +31,9 @@ class LauncherTest {
         Files.createFile(home.resolve("cli-1.jar"));
         Path java = Files.createDirectories(home.resolve("java"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
-        program(Files.createDirectory(java.resolve("bin")).resolve("java"), "case $* in *MemoryOptions*2GB) echo -Xmx2g;; *MemoryOptions*) echo -Xmx1g;; *) echo \"$@\";; esac");
+        program(
+                Files.createDirectory(java.resolve("bin")).resolve("java"),
+                "case $* in *MemoryOptions*2GB) echo -Xmx2g;; *MemoryOptions*) echo -Xmx1g;; *) echo \"$@\";; esac");
     }
 
     private static void program(Path file, String line) throws IOException {
@@ -214,6 +215,6 @@ class LauncherTest {
 
     @Test
     void theOptionsForANodesMemoryComeBeforeThoseOfTheOperator() throws Exception {
-assertThat(shell("QUORATE_JAVA_OPTS=-Xmn8m $0 --memory 2GB").out()).contains(" -Xmx2g -Xmn8m -cp ");
+        assertThat(shell("QUORATE_JAVA_OPTS=-Xmn8m $0 --memory 2GB").out()).contains(" -Xmx2g -Xmn8m -cp ");
     }
 }

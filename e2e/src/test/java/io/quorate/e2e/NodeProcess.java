@@ -61,8 +61,8 @@ final class NodeProcess implements AutoCloseable {
                         || variable.endsWith("JAVA_OPTIONS")
                         || variable.equals("JAVA_TOOL_OPTIONS"));
         // The same limits on every machine.
-builder.environment().put("QUORATE_MEMORY", "512MB");
-builder.environment().put("XDG_STATE_HOME", OperatorTokens.STATE_HOME.toString());
+        builder.environment().put("QUORATE_MEMORY", "512MB");
+        builder.environment().put("XDG_STATE_HOME", OperatorTokens.STATE_HOME.toString());
         return new NodeProcess(builder.start(), out, err);
     }
 

@@ -1,8 +1,6 @@
 package io.quorate.benchmarks.system;
 
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,13 +15,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code scripts/benchmark cluster}: measures a network of four validators, or several chains in turns. */
 @Command(
@@ -35,8 +29,6 @@ import picocli.CommandLine.Spec;
 public final class ClusterBenchmark implements Callable<Integer> {
     @Option(names = "--build", hidden = true, description = "The source tree of this build.")
     private Path build = Path.of("");
-
-    
 
     @Option(
             names = "--chain",
@@ -60,8 +52,6 @@ public final class ClusterBenchmark implements Callable<Integer> {
                             + " but COLD and HOUR again.")
     private long keys;
 
-    
-
     @Option(
             names = "--short",
             description = "A few minutes: fewer and shorter runs, less warm-up. Good for comparisons only.")
@@ -69,8 +59,6 @@ public final class ClusterBenchmark implements Callable<Integer> {
 
     @Parameters(paramLabel = "ROW", description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all but HOUR.")
     private List<Row> rows = List.copyOf(EnumSet.complementOf(EnumSet.of(Row.HOUR)));
-
-    
 
     private final List<MeasuredCluster> clusters = new ArrayList<>();
 
@@ -82,13 +70,12 @@ public final class ClusterBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        
+
         String machine = Figures.machine();
         for (String chain : chains) {
             clusters.add(MeasuredCluster.of(ClusterPlan.of(build, chain)));
         }
-        Figures figures =
-                new Figures(chains);
+        Figures figures = new Figures(chains);
         try {
             measure(figures);
         } finally {
@@ -108,7 +95,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
             return;
         }
         for (MeasuredCluster cluster : clusters) {
-            
+
             cluster.start();
             // Four JVMs on two cores need five minutes of JIT compilation. Until then throughput is halved.
             Duration warmup = Duration.ofSeconds(brief ? 30 : 300);

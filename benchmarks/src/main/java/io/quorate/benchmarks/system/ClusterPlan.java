@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.system;
 
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.List;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 
 /**
  * What a {@link MeasuredCluster} consists of.
@@ -16,7 +16,8 @@ import java.util.Collections;
  * @param linkDelay one-way delay between validators; zero for direct connections, as a testnet always has
  * @param environment more environment variables of the validators
  */
-record ClusterPlan(Path generator, List<Path> builds, String chain, Duration linkDelay, Map<String, String> environment) {
+record ClusterPlan(
+        Path generator, List<Path> builds, String chain, Duration linkDelay, Map<String, String> environment) {
     /** Four validators of one build. */
     static ClusterPlan of(Path build, String chain) {
         return new ClusterPlan(build, Collections.nCopies(MeasuredCluster.SIZE, build), chain, Duration.ZERO, Map.of());

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.system;
 
 import java.io.PrintStream;
-import picocli.CommandLine;
-import java.time.Duration;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import picocli.CommandLine;
 
 /** What the benchmarks' commands have in common. */
 final class Commands {

@@ -1,26 +1,39 @@
 package io.quorate.benchmarks.system;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Command;
-import java.util.Locale;
-import java.util.function.ToDoubleFunction;
-import java.util.Collections;
-import java.util.concurrent.Callable;
-import java.util.List;
-import java.io.IOException;
-import java.time.Duration;
 
 /** {@code scripts/benchmark compare}: this build against another. Two validators of each run in one network. They execute the
  * same blocks in the same seconds, so their costs compare even on a noisy machine. Only latency needs two networks. */
-@Command(name = "scripts/benchmark compare", mixinStandardHelpOptions = true, sortOptions = false,
-        header = "Compare this build with another.", description = "Prints medians for one validator, and the median ratio of this build to the other.")
+@Command(
+        name = "scripts/benchmark compare",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        header = "Compare this build with another.",
+        description = "Prints medians for one validator, and the median ratio of this build to the other.")
 public final class CompareBenchmark implements Callable<Integer> {
 
     private static final int OPERATIONS_PER_TRANSACTION = 16;
     private static final String[] MANY_CLIENTS = {"--clients", "600", "--keys", Row.FEW_KEYS, "--timeout", "60s"};
-    private static final String[] NEW_KEYS = {"--clients", Row.CLIENTS, "--operations", String.valueOf(OPERATIONS_PER_TRANSACTION), "--keys", "1000000", "--timeout", "60s"};
+    private static final String[] NEW_KEYS = {
+        "--clients",
+        Row.CLIENTS,
+        "--operations",
+        String.valueOf(OPERATIONS_PER_TRANSACTION),
+        "--keys",
+        "1000000",
+        "--timeout",
+        "60s"
+    };
 
     private enum Comparison {
         TRANSACTIONS,
@@ -43,13 +56,23 @@ public final class CompareBenchmark implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "DIR", description = "The source tree of the other build.")
     private Path other = Path.of("");
 
-    @Parameters(index = "1..*", paramLabel = "ROW", description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "ROW",
+            description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all.")
     private List<Comparison> rows = List.of(Comparison.values());
 
-    @Option(names = "--keys", paramLabel = "N", description = "Keys to write before OPERATIONS. Its runs add more, and are twice as long as others. Default: 2000000.")
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            description =
+                    "Keys to write before OPERATIONS. Its runs add more, and are twice as long as others. Default: 2000000.")
     private long keys = 2_000_000;
 
-    @Option(names = "--warmup", paramLabel = "SECONDS", description = "Load on each new network before it is measured. Default: 110.")
+    @Option(
+            names = "--warmup",
+            paramLabel = "SECONDS",
+            description = "Load on each new network before it is measured. Default: 110.")
     private Duration warmup = Duration.ofSeconds(110);
 
     @Option(names = "--duration", paramLabel = "SECONDS", description = "Length of a run. Default: 15.")
@@ -87,7 +110,11 @@ public final class CompareBenchmark implements Callable<Integer> {
             mixed.warmUp(warmup, rows.contains(Comparison.TRANSACTIONS) ? MANY_CLIENTS : NEW_KEYS);
             if (rows.contains(Comparison.TRANSACTIONS)) {
                 for (int run = 0; run < runs; run++) {
-                    report("600 clients: CPU a transaction, us", measure(mixed, duration, MANY_CLIENTS), Usage::cpuMicros, 1);
+                    report(
+                            "600 clients: CPU a transaction, us",
+                            measure(mixed, duration, MANY_CLIENTS),
+                            Usage::cpuMicros,
+                            1);
                 }
             }
             if (rows.contains(Comparison.OPERATIONS)) {
@@ -124,7 +151,8 @@ public final class CompareBenchmark implements Callable<Integer> {
     }
 
     /** The clients are spread evenly over the validators, whose builds alternate. */
-    private static Cost measure(MeasuredCluster mixed, Duration time, String[] options) throws IOException, InterruptedException {
+    private static Cost measure(MeasuredCluster mixed, Duration time, String[] options)
+            throws IOException, InterruptedException {
         mixed.awaitCaughtUp();
         Usage own = mixed.meanUsage(0, 2);
         Usage others = mixed.meanUsage(1, 3);
@@ -136,7 +164,8 @@ public final class CompareBenchmark implements Callable<Integer> {
 
     private void latency(ClusterPlan plan) throws IOException, InterruptedException {
         try (MeasuredCluster own = MeasuredCluster.of(plan);
-                MeasuredCluster others = MeasuredCluster.of(plan.withBuilds(Collections.nCopies(MeasuredCluster.SIZE, other)))) {
+                MeasuredCluster others =
+                        MeasuredCluster.of(plan.withBuilds(Collections.nCopies(MeasuredCluster.SIZE, other)))) {
             for (MeasuredCluster cluster : List.of(own, others)) {
                 cluster.start();
                 cluster.warmUp(warmup);
@@ -153,17 +182,31 @@ public final class CompareBenchmark implements Callable<Integer> {
     }
 
     private static void progress(MeasuredCluster mixed, Load load) {
-        System.err.println(String.format(Locale.ROOT, "%,.0f operations/s, %,d transactions failed; now %,d keys", load.operations(), load.lost(), mixed.keys()));
+        System.err.println(String.format(
+                Locale.ROOT,
+                "%,.0f operations/s, %,d transactions failed; now %,d keys",
+                load.operations(),
+                load.lost(),
+                mixed.keys()));
     }
 
     private void report(String figure, Cost cost, ToDoubleFunction<Usage> part, int unitsPerTransaction) {
         long units = cost.transactions() * unitsPerTransaction;
-        report(figure, part.applyAsDouble(cost.own().per(units)), part.applyAsDouble(cost.others().per(units)));
+        report(
+                figure,
+                part.applyAsDouble(cost.own().per(units)),
+                part.applyAsDouble(cost.others().per(units)));
     }
 
     private void report(String figure, double own, double others) {
         figures.add(figure, 0, own);
         figures.add(figure, 1, others);
-        System.err.println(String.format(Locale.ROOT, "%s: %s against %s, ratio %.2f", figure, Figures.number(own), Figures.number(others), own / others));
+        System.err.println(String.format(
+                Locale.ROOT,
+                "%s: %s against %s, ratio %.2f",
+                figure,
+                Figures.number(own),
+                Figures.number(others),
+                own / others));
     }
 }

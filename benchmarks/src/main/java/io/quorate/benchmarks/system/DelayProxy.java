@@ -1,21 +1,21 @@
 package io.quorate.benchmarks.system;
 
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.List;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /** Forwards TCP connections on loopback, and delays all bytes by the same time in each direction. Thread-safe. */
 final class DelayProxy implements AutoCloseable {
@@ -62,10 +62,13 @@ final class DelayProxy implements AutoCloseable {
     }
 
     private void forward(Socket client) {
-        try (client; Socket upstream = new Socket(InetAddress.getLoopbackAddress(), target)) {
+        try (client;
+                Socket upstream = new Socket(InetAddress.getLoopbackAddress(), target)) {
             connections.incrementAndGet();
             try {
-                threads.invokeAll(List.of(Executors.callable(() -> copy(client, upstream)), Executors.callable(() -> copy(upstream, client))));
+                threads.invokeAll(List.of(
+                        Executors.callable(() -> copy(client, upstream)),
+                        Executors.callable(() -> copy(upstream, client))));
             } finally {
                 connections.decrementAndGet();
             }
@@ -88,7 +91,8 @@ final class DelayProxy implements AutoCloseable {
                 while (chunk.dueNanos() - System.nanoTime() > 0) {
                     LockSupport.parkNanos(chunk.dueNanos() - System.nanoTime());
                 }
-                to.getOutputStream().write(chunk.bytes().array());
+                ByteBuffer bytes = chunk.bytes();
+                to.getOutputStream().write(bytes.array(), bytes.arrayOffset(), bytes.remaining());
             } while (chunk.bytes().hasRemaining());
             to.shutdownOutput();
         } catch (IOException e) {
@@ -106,7 +110,8 @@ final class DelayProxy implements AutoCloseable {
             int length;
             do {
                 length = read(from, buffer);
-                inFlight.put(new Chunk(ByteBuffer.wrap(Arrays.copyOf(buffer, length)), System.nanoTime() + delay.toNanos()));
+                inFlight.put(
+                        new Chunk(ByteBuffer.wrap(Arrays.copyOf(buffer, length)), System.nanoTime() + delay.toNanos()));
             } while (length > 0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.system;
 
-import java.util.stream.IntStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.time.LocalDate;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** The measured values of each figure and build, and their table. */
 final class Figures {
@@ -26,12 +26,18 @@ final class Figures {
     }
 
     /** Adds values to a column, and prints each at once. Thread-safe. */
-Row.Sink sink(int build) { return (figure, value) -> {
-System.err.println(builds.get(build) + ": " + figure + ": " + number(value)); add(figure, build, value); }; }
+    Row.Sink sink(int build) {
+        return (figure, value) -> {
+            System.err.println(builds.get(build) + ": " + figure + ": " + number(value));
+            add(figure, build, value);
+        };
+    }
 
-double medianOf(String figure, int build) { return median(of(figure).get(build)); }
+    double medianOf(String figure, int build) {
+        return median(of(figure).get(build));
+    }
 
-/** Adds a figure with the values of another, in percent of the median of a third. */
+    /** Adds a figure with the values of another, in percent of the median of a third. */
     void addPercent(String figure, String part, String whole) {
         for (int build = 0; build < builds.size(); build++) {
             for (double value : of(part).get(build)) {
@@ -73,10 +79,13 @@ double medianOf(String figure, int build) { return median(of(figure).get(build))
     }
 
     /** Values of the same run share the machine's noise, so they are divided first. */
-private static double medianRatio(List<Double> first, List<Double> second) {
-return median(IntStream.range(0, Math.min(first.size(), second.size())).mapToObj(run -> first.get(run) / second.get(run)).toList()); }
+    private static double medianRatio(List<Double> first, List<Double> second) {
+        return median(IntStream.range(0, Math.min(first.size(), second.size()))
+                .mapToObj(run -> first.get(run) / second.get(run))
+                .toList());
+    }
 
-private static String cell(List<Double> values) {
+    private static String cell(List<Double> values) {
         return values.isEmpty()
                 ? "-"
                 : number(median(values))

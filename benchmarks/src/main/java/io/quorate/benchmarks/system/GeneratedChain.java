@@ -1,17 +1,17 @@
 package io.quorate.benchmarks.system;
 
-import io.quorate.node.config.NodeKeys;
+import io.quorate.crypto.keystore.KeyPurpose;
+import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.PublicKey;
-import java.nio.file.Path;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
-import java.nio.file.Files;
-import java.util.List;
-import io.quorate.crypto.keystore.Keystore;
-import java.util.Optional;
+import io.quorate.node.config.NodeKeys;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
-import io.quorate.crypto.keystore.KeyPurpose;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /** Writes a chain like {@code local4} with any number of validators. Their keys have no passphrase, which would take seconds each. */
 final class GeneratedChain {
@@ -21,16 +21,30 @@ final class GeneratedChain {
     static List<PublicKey> write(Path file, List<Path> basePaths) throws IOException {
         Genesis template = Chains.load(MeasuredCluster.CHAIN);
         List<Genesis.Member> members = basePaths.stream()
-                .map(base -> new Genesis.Member(String.valueOf(base.getFileName()), key(base, KeyPurpose.VALIDATOR),
-                        key(base, KeyPurpose.ACCOUNT).address(), template.members().get(0).stake()))
+                .map(base -> new Genesis.Member(
+                        String.valueOf(base.getFileName()),
+                        key(base, KeyPurpose.VALIDATOR),
+                        key(base, KeyPurpose.ACCOUNT).address(),
+                        template.members().get(0).stake()))
                 .toList();
-        Genesis genesis = new Genesis(template.chain(), "benchmark", true, template.time(), template.scheme(), template.delta(),
-                template.blockInterval(), template.epochDuration(), template.limits(), members);
+        Genesis genesis = new Genesis(
+                template.chain(),
+                "benchmark",
+                true,
+                template.time(),
+                template.scheme(),
+                template.delta(),
+                template.blockInterval(),
+                template.epochDuration(),
+                template.limits(),
+                members);
         Files.write(file, GenesisFile.write(genesis.withModules(template.modules())));
         return basePaths.stream().map(base -> key(base, KeyPurpose.NODE)).toList();
     }
 
     private static PublicKey key(Path base, KeyPurpose purpose) {
-        return Keystore.open(NodeKeys.directory(base)).loadOrGenerate(purpose.id(), purpose, Optional.empty()).publicKey();
+        return Keystore.open(NodeKeys.directory(base))
+                .loadOrGenerate(purpose.id(), purpose, Optional.empty())
+                .publicKey();
     }
 }

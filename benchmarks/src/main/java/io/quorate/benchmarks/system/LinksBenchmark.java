@@ -1,16 +1,20 @@
 package io.quorate.benchmarks.system;
 
-import java.nio.file.Path;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code scripts/benchmark links}: how many link delays a client waits. */
-@Command(name = "scripts/benchmark links", mixinStandardHelpOptions = true, sortOptions = false,
-        header = "Measure four validators whose links have a delay, with one client.", description = "The client reaches its validator without delay.")
+@Command(
+        name = "scripts/benchmark links",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        header = "Measure four validators whose links have a delay, with one client.",
+        description = "The client reaches its validator without delay.")
 public final class LinksBenchmark implements Callable<Integer> {
 
     @Option(names = "--build", hidden = true, description = "The source tree of this build.")
@@ -19,7 +23,10 @@ public final class LinksBenchmark implements Callable<Integer> {
     @Option(names = "--delay", paramLabel = "MILLISECONDS", description = "One-way delay of a link. Default: 50.")
     private int delayMillis = 50;
 
-    @Option(names = "--warmup", paramLabel = "SECONDS", description = "Load on each new network before it is measured. Default: 15.")
+    @Option(
+            names = "--warmup",
+            paramLabel = "SECONDS",
+            description = "Load on each new network before it is measured. Default: 15.")
     private Duration warmup = Duration.ofSeconds(15);
 
     @Option(names = "--duration", paramLabel = "SECONDS", description = "Length of a run. Default: 8.")
@@ -42,7 +49,8 @@ public final class LinksBenchmark implements Callable<Integer> {
         String machine = Figures.machine();
         Figures figures = new Figures(List.of("links of " + delayMillis + " ms"));
         Row.Sink sink = figures.sink(0);
-        try (MeasuredCluster cluster = MeasuredCluster.of(ClusterPlan.of(build, MeasuredCluster.CHAIN).withLinkDelay(Duration.ofMillis(delayMillis)))) {
+        try (MeasuredCluster cluster = MeasuredCluster.of(
+                ClusterPlan.of(build, MeasuredCluster.CHAIN).withLinkDelay(Duration.ofMillis(delayMillis)))) {
             cluster.start();
             // One client makes too few transactions for Java to compile their code.
             cluster.warmUp(warmup, "--clients", "32");

@@ -17,7 +17,8 @@ import java.time.Duration;
  * @param lost transactions that failed, or were due and never sent
  * @param micros CPU time of all validators per finalized transaction
  */
-record Load(double rate, double operations, double p50, double p99, long keys, long finalized, long lost, double micros) {
+record Load(
+        double rate, double operations, double p50, double p99, long keys, long finalized, long lost, double micros) {
     static final Load NONE = new Load(0, 0, 0, 0, 0, 0, 0, Double.NaN);
 
     private static final JsonMapper MAPPER = new JsonMapper();
@@ -42,7 +43,8 @@ record Load(double rate, double operations, double p50, double p99, long keys, l
                         written,
                         result.at("/load/senders").asLong()
                                 * result.at("/load/keysPerSender").asLong()),
-                finalized, transactions.path("failed").asLong()
+                finalized,
+                transactions.path("failed").asLong()
                         + transactions.path("unsent").asLong(),
                 cpu.toNanos() / 1e3 / finalized);
     }

@@ -1,23 +1,21 @@
 package io.quorate.benchmarks.system;
 
-import io.quorate.crypto.signature.PublicKey;
-import java.util.Set;
-import java.net.ConnectException;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.net.URI;
-import java.io.InputStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.p2p.identity.PeerIds;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.BindException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
@@ -55,32 +55,41 @@ final class MeasuredCluster implements AutoCloseable {
     static final String TESTNET = "testnet";
 
     /** In place of a chain: a {@link GeneratedChain}. */
-static final String GENERATED = "generated";
+    static final String GENERATED = "generated";
 
-/** The rate that the last search found; 0 if none. */
+    /** The rate that the last search found; 0 if none. */
     double highestRate;
 
-    private final ClusterPlan plan; private final int size;
+    private final ClusterPlan plan;
+    private final int size;
     private final TemporaryDirectory directory;
     private final List<Integer> ports = new ArrayList<>();
     private final Process[] validators;
-private final List<PublicKey> nodeKeys = new ArrayList<>();
-private final List<DelayProxy> proxies = new CopyOnWriteArrayList<>();
+    private final List<PublicKey> nodeKeys = new ArrayList<>();
+    private final List<DelayProxy> proxies = new CopyOnWriteArrayList<>();
     private final List<Process> started = new ArrayList<>();
     private long keys;
     private boolean closed;
 
-    private MeasuredCluster(ClusterPlan plan) throws IOException { this.plan = plan; this.size = plan.builds().size(); this.validators = new Process[size];
+    private MeasuredCluster(ClusterPlan plan) throws IOException {
+        this.plan = plan;
+        this.size = plan.builds().size();
+        this.validators = new Process[size];
         this.directory = TemporaryDirectory.create();
     }
 
     /** Creates a cluster, and builds its source trees if need be. No validator runs yet. */
-static MeasuredCluster of(ClusterPlan plan) throws IOException, InterruptedException { MeasuredCluster cluster = new MeasuredCluster(plan);
+    static MeasuredCluster of(ClusterPlan plan) throws IOException, InterruptedException {
+        MeasuredCluster cluster = new MeasuredCluster(plan);
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "benchmark-stop"));
-        for (Path build : Set.copyOf(plan.builds())) { if (cluster.run(build, List.of("--version"), ProcessBuilder.Redirect.DISCARD).waitFor() != 0) {
-            throw new IOException(build + " is not a source tree that can be built");
+        for (Path build : Set.copyOf(plan.builds())) {
+            if (cluster.run(build, List.of("--version"), ProcessBuilder.Redirect.DISCARD)
+                            .waitFor()
+                    != 0) {
+                throw new IOException(build + " is not a source tree that can be built");
+            }
         }
-        } return cluster;
+        return cluster;
     }
 
     /** A new cluster of the same build and chain. */
@@ -115,34 +124,59 @@ static MeasuredCluster of(ClusterPlan plan) throws IOException, InterruptedExcep
                     portList(2));
         }
         if (isGenerated()) {
-nodeKeys.addAll(GeneratedChain.write(Path.of(chain()), IntStream.range(0, size).mapToObj(this::basePath).toList()));
-} else { KEYS.forEach(each -> nodeKeys.add(each.node().publicKey())); }
-for (int i = 0; i < size && !plan.linkDelay().isZero(); i++) { proxies.add(new DelayProxy(ports.get(i), plan.linkDelay())); }
-for (int i = 0; i < size; i++) {
+            nodeKeys.addAll(GeneratedChain.write(
+                    Path.of(chain()),
+                    IntStream.range(0, size).mapToObj(this::basePath).toList()));
+        } else {
+            KEYS.forEach(each -> nodeKeys.add(each.node().publicKey()));
+        }
+        for (int i = 0; i < size && !plan.linkDelay().isZero(); i++) {
+            proxies.add(new DelayProxy(ports.get(i), plan.linkDelay()));
+        }
+        for (int i = 0; i < size; i++) {
             start(i);
         }
         for (int i = 0; i < size; i++) {
-            awaitRpc(i); }
-for (int i = 0; i < size; i++) { int index = i;
-await(index, "does not connect to all others", () -> metric(index, "network_peers") >= size - 1); } }
+            awaitRpc(i);
+        }
+        for (int i = 0; i < size; i++) {
+            int index = i;
+            await(index, "does not connect to all others", () -> metric(index, "network_peers") >= size - 1);
+        }
+    }
 
-/** Two nodes keep one connection. So none bypasses the proxies if these carry one for each pair. */
-void awaitProxiedLinks() throws IOException, InterruptedException {
-await(0, "and its peers are not all connected through the proxies", () -> proxies.stream().mapToInt(DelayProxy::connections).sum() == size * (size - 1) / 2); }
+    /** Two nodes keep one connection. So none bypasses the proxies if these carry one for each pair. */
+    void awaitProxiedLinks() throws IOException, InterruptedException {
+        await(
+                0,
+                "and its peers are not all connected through the proxies",
+                () -> proxies.stream().mapToInt(DelayProxy::connections).sum() == size * (size - 1) / 2);
+    }
 
-/** Waits until every validator has the blocks that any has now. */
-void awaitCaughtUp() throws IOException, InterruptedException {
-long highest = 0;
-for (int i = 0; i < size; i++) { highest = Math.max(highest, height(i)); }
-long target = highest;
-for (int i = 0; i < size; i++) { int index = i; await(index, "does not catch up", () -> height(index) >= target); } }
+    /** Waits until every validator has the blocks that any has now. */
+    void awaitCaughtUp() throws IOException, InterruptedException {
+        long highest = 0;
+        for (int i = 0; i < size; i++) {
+            highest = Math.max(highest, height(i));
+        }
+        long target = highest;
+        for (int i = 0; i < size; i++) {
+            int index = i;
+            await(index, "does not catch up", () -> height(index) >= target);
+        }
+    }
 
-private boolean isGenerated() { return plan.chain().equals(GENERATED); }
+    private boolean isGenerated() {
+        return plan.chain().equals(GENERATED);
+    }
 
-private String chain() { return isGenerated() ? directory.path().resolve("genesis.json").toString() : plan.chain(); }
+    private String chain() {
+        return isGenerated() ? directory.path().resolve("genesis.json").toString() : plan.chain();
+    }
 
-private Path basePath(int index) { return directory.path().resolve(name(index)); }
-
+    private Path basePath(int index) {
+        return directory.path().resolve(name(index));
+    }
 
     private boolean isTestnet() {
         return plan.chain().equals(TESTNET);
@@ -164,7 +198,9 @@ private Path basePath(int index) { return directory.path().resolve(name(index));
     }
 
     private String name(int index) {
-        return isTestnet() || isGenerated() ? "validator-" + (index + 1) : KEYS.get(index).id();
+        return isTestnet() || isGenerated()
+                ? "validator-" + (index + 1)
+                : KEYS.get(index).id();
     }
 
     /** Starts a validator, for the first time or again. */
@@ -179,22 +215,30 @@ private Path basePath(int index) { return directory.path().resolve(name(index));
 
     private List<String> developmentNode(int index) {
         List<String> command = new ArrayList<>(List.of("node", "--validator", "--chain", chain()));
-command.add((isGenerated() ? "--name=" : "--") + name(index));
-command.addAll(List.of("--base-path", basePath(index).toString()));
+        command.add((isGenerated() ? "--name=" : "--") + name(index));
+        command.addAll(List.of("--base-path", basePath(index).toString()));
         command.addAll(
                 List.of("--listen-addr", "127.0.0.1", "--port", ports.get(index).toString()));
         command.addAll(List.of("--rpc-port", ports.get(size + index).toString()));
         command.addAll(List.of("--prometheus-port", ports.get(2 * size + index).toString()));
         command.add("--exit-with-parent");
         if (!proxies.isEmpty()) {
-// Otherwise peers would learn the direct address.
-command.addAll(List.of("--public-addr", address(index))); }
-for (int peer = 0; peer < index; peer++) { command.addAll(List.of("--bootnodes", address(peer) + "/p2p/" + PeerIds.of(nodeKeys.get(peer)))); }
-return command; }
+            // Otherwise peers would learn the direct address.
+            command.addAll(List.of("--public-addr", address(index)));
+        }
+        for (int peer = 0; peer < index; peer++) {
+            command.addAll(List.of("--bootnodes", address(peer) + "/p2p/" + PeerIds.of(nodeKeys.get(peer))));
+        }
+        return command;
+    }
 
-private String address(int index) { return "/ip4/127.0.0.1/tcp/" + (proxies.isEmpty() ? ports.get(index) : proxies.get(index).port()); }
+    private String address(int index) {
+        return "/ip4/127.0.0.1/tcp/"
+                + (proxies.isEmpty() ? ports.get(index) : proxies.get(index).port());
+    }
 
-    private synchronized Process run(Path tree, List<String> arguments, ProcessBuilder.Redirect output) throws IOException {
+    private synchronized Process run(Path tree, List<String> arguments, ProcessBuilder.Redirect output)
+            throws IOException {
         if (closed) {
             throw new IOException("the benchmark is being stopped");
         }
@@ -294,11 +338,14 @@ private String address(int index) { return "/ip4/127.0.0.1/tcp/" + (proxies.isEm
     }
 
     /** A load that is not measured. */
-void warmUp(Duration time, String... options) throws IOException, InterruptedException {
-if (!time.isZero()) { System.err.println(this + ": warming up for " + time.toSeconds() + " s");
-var unused = load(Duration.ZERO, time, options); } }
+    void warmUp(Duration time, String... options) throws IOException, InterruptedException {
+        if (!time.isZero()) {
+            System.err.println(this + ": warming up for " + time.toSeconds() + " s");
+            var unused = load(Duration.ZERO, time, options);
+        }
+    }
 
-/** Starts a load in the background. */
+    /** Starts a load in the background. */
     Process bench(List<String> urls, Duration warmup, Duration duration, String... options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("bench", "--json"));
         if (Files.exists(testnet())) {
@@ -361,7 +408,9 @@ var unused = load(Duration.ZERO, time, options); } }
     /** Runs a short command, and returns how many milliseconds it took. */
     double command(String... arguments) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        if (run(plan.generator(), List.of(arguments), ProcessBuilder.Redirect.DISCARD).waitFor() != 0) {
+        if (run(plan.generator(), List.of(arguments), ProcessBuilder.Redirect.DISCARD)
+                        .waitFor()
+                != 0) {
             throw new IOException("quorate " + String.join(" ", arguments) + " failed");
         }
         return (System.nanoTime() - start) / 1e6;
@@ -399,28 +448,43 @@ var unused = load(Duration.ZERO, time, options); } }
     }
 
     static long residentMegabytes(long pid) throws IOException {
-        return Usage.procField(pid, "status", "VmRSS") * 1024 / 1_000_000; }
+        return Usage.procField(pid, "status", "VmRSS") * 1024 / 1_000_000;
+    }
 
-/** What these validators have used since their start, on average. */
-Usage meanUsage(int... indexes) throws IOException { Usage sum = Usage.NONE;
-for (int index : indexes) { sum = sum.plus(Usage.of(validators[index].toHandle())); }
-return sum.per(indexes.length); }
+    /** What these validators have used since their start, on average. */
+    Usage meanUsage(int... indexes) throws IOException {
+        Usage sum = Usage.NONE;
+        for (int index : indexes) {
+            sum = sum.plus(Usage.of(validators[index].toHandle()));
+        }
+        return sum.per(indexes.length);
+    }
 
-/** Bytes that a validator has sent to peers, on average, without the overhead of TLS and TCP. */
-double meanSentBytes() throws IOException, InterruptedException {
-// A node updates this metric once a second.
-TimeUnit.SECONDS.sleep(1);
-double sum = 0;
-for (int index = 0; index < size; index++) { sum += metric(index, "network_bytes_total{direction=\"out\""); }
-return sum / size; }
+    /** Bytes that a validator has sent to peers, on average, without the overhead of TLS and TCP. */
+    double meanSentBytes() throws IOException, InterruptedException {
+        // A node updates this metric once a second.
+        TimeUnit.SECONDS.sleep(1);
+        double sum = 0;
+        for (int index = 0; index < size; index++) {
+            sum += metric(index, "network_bytes_total{direction=\"out\"");
+        }
+        return sum / size;
+    }
 
-/** The sum of the samples that begin like this; not a number if there is none, or the port is not open. */
-private double metric(int index, String prefix) throws IOException {
-URI address = URI.create("http://127.0.0.1:" + ports.get(2 * size + index) + "/metrics");
-try (InputStream in = address.toURL().openStream()) {
-return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith(prefix))
-.mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).reduce(Double::sum).orElse(Double.NaN);
-} catch (ConnectException e) { return Double.NaN; } }
+    /** The sum of the samples that begin like this; not a number if there is none, or the port is not open. */
+    private double metric(int index, String prefix) throws IOException {
+        URI address = URI.create("http://127.0.0.1:" + ports.get(2 * size + index) + "/metrics");
+        try (InputStream in = address.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(prefix))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                    .reduce(Double::sum)
+                    .orElse(Double.NaN);
+        } catch (ConnectException e) {
+            return Double.NaN;
+        }
+    }
 
     /** Processor time that the running validators have used, in user and system mode. */
     private Duration cpu() {
@@ -452,7 +516,10 @@ return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line
                     process.destroyForcibly().waitFor();
                 }
             }
-            directory.close(); for (DelayProxy proxy : proxies) { proxy.close(); }
+            directory.close();
+            for (DelayProxy proxy : proxies) {
+                proxy.close();
+            }
         } catch (IOException e) {
             System.err.println("cannot delete " + directory.path() + ": " + e.getMessage());
         } catch (InterruptedException e) {
@@ -463,6 +530,7 @@ return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line
 
     @Override
     public String toString() {
-        return plan.chain() + " of " + plan.builds().stream().distinct().map(Path::toString).collect(Collectors.joining(" and "));
+        return plan.chain() + " of "
+                + plan.builds().stream().distinct().map(Path::toString).collect(Collectors.joining(" and "));
     }
 }

@@ -1,18 +1,18 @@
 package io.quorate.benchmarks.system;
 
-import java.nio.file.Path;
-import java.util.Map;
-import java.nio.file.Files;
-import java.text.NumberFormat;
 import java.io.IOException;
-import java.util.Locale;
-import java.util.NavigableMap;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.NumberFormat;
 import java.util.Collections;
-import java.util.stream.IntStream;
-import java.util.StringJoiner;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Line charts side by side in one SVG file, one for each figure. Their y axes begin at zero. Not thread-safe. */
 final class Plot {
@@ -102,7 +102,11 @@ final class Plot {
     /** The distance of grid lines: 1, 2 or 5 times a power of ten. */
     private static double step(double highest) {
         double power = Math.pow(10, Math.floor(Math.log10(highest / MAX_STEPS)));
-        return power * IntStream.of(1, 2, 5).filter(factor -> factor * power * MAX_STEPS >= highest).findFirst().orElse(10);
+        return power
+                * IntStream.of(1, 2, 5)
+                        .filter(factor -> factor * power * MAX_STEPS >= highest)
+                        .findFirst()
+                        .orElse(10);
     }
 
     private static String compact(double value) {
@@ -112,6 +116,7 @@ final class Plot {
     }
 
     private static String text(long x, long y, String anchor, String text) {
-        return "<text x='" + x + "' y='" + y + "' text-anchor='" + anchor + "'>" + text.replace("&", "&amp;").replace("<", "&lt;") + "</text>\n";
+        return "<text x='" + x + "' y='" + y + "' text-anchor='" + anchor + "'>"
+                + text.replace("&", "&amp;").replace("<", "&lt;") + "</text>\n";
     }
 }

@@ -29,9 +29,9 @@ enum Row {
     private static final int SMALL_STATE = 50_000;
     private static final int LAST = MeasuredCluster.SIZE - 1;
     private static final double MAX_P99_MILLIS = 250;
-    
-/** Of the load generator, which is a new process each time. */
-static final Duration WARMUP = Duration.ofSeconds(3);
+
+    /** Of the load generator, which is a new process each time. */
+    static final Duration WARMUP = Duration.ofSeconds(3);
 
     /**
      * How long to measure.

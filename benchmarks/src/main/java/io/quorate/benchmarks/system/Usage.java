@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.system;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -17,7 +17,9 @@ record Usage(double cpuMicros, double writtenBytes) {
 
     /** The usage of a process since its start. Needs Linux. */
     static Usage of(ProcessHandle process) throws IOException {
-        Duration cpu = process.info().totalCpuDuration().orElseThrow(() -> new IOException("process " + process.pid() + " has ended"));
+        Duration cpu = process.info()
+                .totalCpuDuration()
+                .orElseThrow(() -> new IOException("process " + process.pid() + " has ended"));
         return new Usage(cpu.toNanos() / 1e3, (double) procField(process.pid(), "io", "write_bytes"));
     }
 

@@ -1,28 +1,36 @@
 package io.quorate.benchmarks.system;
 
-import java.util.Map;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
 import java.io.IOException;
-import java.util.Collections;
-import java.time.Duration;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code scripts/benchmark validators}: how latency and the cost of a block grow with the validator set. */
-@Command(name = "scripts/benchmark validators", mixinStandardHelpOptions = true, sortOptions = false,
-        header = "Measure networks of several sizes on this machine, with one client.", description = "Each validator is a process with 512 MB, and without the optimizing compiler.")
+@Command(
+        name = "scripts/benchmark validators",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        header = "Measure networks of several sizes on this machine, with one client.",
+        description = "Each validator is a process with 512 MB, and without the optimizing compiler.")
 public final class ValidatorsBenchmark implements Callable<Integer> {
 
     private static final String LATENCY = "one client: p50, ms";
     private static final String CPU = "CPU a block and validator, ms";
     private static final String SENT = "bytes sent a block and validator";
 
-    /** In a large network the optimizing compilers would not finish, and their time would count as that of blocks. */
-    private static final Map<String, String> ENVIRONMENT = Map.of("QUORATE_JAVA_OPTS", "-XX:TieredStopAtLevel=1", "QUORATE_MEMORY", "512MB");
+    /**
+     * In a large network the optimizing compilers would not finish, and their time would count as that of blocks.
+     * It also makes so few blocks that their code must be compiled early.
+     */
+    private static final Map<String, String> ENVIRONMENT = Map.of(
+            "QUORATE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.1", "QUORATE_MEMORY", "512MB");
 
     @Option(names = "--build", hidden = true, description = "The source tree of this build.")
     private Path build = Path.of("");
@@ -33,7 +41,10 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     @Option(names = "--plot", paramLabel = "FILE", description = "Also draw the medians into this SVG file.")
     private Optional<Path> plotFile = Optional.empty();
 
-    @Option(names = "--warmup", paramLabel = "SECONDS", description = "Load on each new network before it is measured. Default: 15.")
+    @Option(
+            names = "--warmup",
+            paramLabel = "SECONDS",
+            description = "Load on each new network before it is measured. Default: 15.")
     private Duration warmup = Duration.ofSeconds(15);
 
     @Option(names = "--duration", paramLabel = "SECONDS", description = "Length of a run. Default: 8.")
@@ -51,7 +62,8 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         String machine = Figures.machine();
-        Figures figures = new Figures(sizes.stream().map(size -> size + " validators").toList());
+        Figures figures =
+                new Figures(sizes.stream().map(size -> size + " validators").toList());
         Plot plot = new Plot("validators", Plot.Scale.LINEAR);
         try {
             for (int column = 0; column < sizes.size(); column++) {
@@ -68,7 +80,9 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     }
 
     private void measure(int size, Row.Sink sink) throws IOException, InterruptedException {
-        ClusterPlan plan = ClusterPlan.of(build, MeasuredCluster.GENERATED).withBuilds(Collections.nCopies(size, build)).withEnvironment(ENVIRONMENT);
+        ClusterPlan plan = ClusterPlan.of(build, MeasuredCluster.GENERATED)
+                .withBuilds(Collections.nCopies(size, build))
+                .withEnvironment(ENVIRONMENT);
         int[] all = IntStream.range(0, size).toArray();
         try (MeasuredCluster cluster = MeasuredCluster.of(plan)) {
             cluster.start();

@@ -1,13 +1,14 @@
 package io.quorate.benchmarks.system;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.Random;
-import java.io.IOException;
 import java.time.Duration;
-import java.net.InetAddress;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 class DelayProxyTest {
     @Test

@@ -13,7 +13,9 @@ class FiguresTest {
         for (double value : new double[] {900, 3_000, 1_000}) {
             figures.add("transactions/s", 0, value);
         }
-        for (double value : new double[] {300, 400, 500}) { figures.add("transactions/s", 1, value); }
+        for (double value : new double[] {300, 400, 500}) {
+            figures.add("transactions/s", 1, value);
+        }
         figures.add("latency, ms", 0, 2);
         figures.add("latency, ms", 0, 3);
 

@@ -1,7 +1,8 @@
 package io.quorate.benchmarks.system;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
 
 class PlotTest {
     @Test

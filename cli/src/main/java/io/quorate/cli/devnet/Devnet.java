@@ -1,7 +1,5 @@
 package io.quorate.cli.devnet;
 
-import io.quorate.node.memory.MachineMemory;
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.cli.genesis.DevelopmentMembers;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.NewModuleOptions;
@@ -17,6 +15,8 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.memory.MachineMemory;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.p2p.identity.PeerIds;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
@@ -69,7 +69,7 @@ final class Devnet implements AutoCloseable {
                 .map(name -> "--module=" + directory.resolve(name))
                 .toList();
         MemoryBudget memory = MemoryBudget.byDefault(MachineMemory.read(), count);
-int bootnodePort = 0;
+        int bootnodePort = 0;
         for (Identity identity : identities) {
             ValidatorProcess.Ports own = new ValidatorProcess.Ports(ports.from(FIRST_PORT), ports.from(FIRST_RPC_PORT));
             Optional<String> bootnode = bootnodePort == 0
@@ -88,7 +88,8 @@ int bootnodePort = 0;
                         identity.name(),
                         chain,
                         own,
-                        bootnode, memory));
+                        bootnode,
+                        memory));
             }
         }
         for (ValidatorProcess validator : validators) {

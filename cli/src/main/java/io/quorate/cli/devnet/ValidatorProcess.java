@@ -1,12 +1,12 @@
 package io.quorate.cli.devnet;
 
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.memory.MemoryBudget;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -63,11 +63,18 @@ final class ValidatorProcess {
 
     /** Starts the process. It may still fail afterwards. */
     static ValidatorProcess start(
-            Path directory, List<String> identity, String name, String chain, Ports ports, Optional<String> bootnode, MemoryBudget memory) {
+            Path directory,
+            List<String> identity,
+            String name,
+            String chain,
+            Ports ports,
+            Optional<String> bootnode,
+            MemoryBudget memory) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
-command.addAll(memory.javaOptions(inherited)); command.addAll(inherited);
+        command.addAll(memory.javaOptions(inherited));
+        command.addAll(inherited);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.quorate.cli.Main", "node"));
         command.addAll(identity);
         command.addAll(List.of("--validator", "--chain", chain, "--memory", memory.toString()));

@@ -1,9 +1,9 @@
 package io.quorate.node.config;
 
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.protocol.receipt.Pin;
@@ -41,7 +41,8 @@ public record NodeConfig(
         Voting voting,
         Rpc rpc,
         Metrics metrics,
-        LogConfig log, MemoryBudget memory) {
+        LogConfig log,
+        MemoryBudget memory) {
     /** An Ed25519 key, or the address of a longer one. */
     private static final Pattern OWNER_ADDRESS = Pattern.compile("\\p{XDigit}{64}(\\p{XDigit}{4})?");
 
@@ -257,7 +258,9 @@ public record NodeConfig(
                 network,
                 voting,
                 rpc,
-                metrics, log, settings.get(Setting.MEMORY));
+                metrics,
+                log,
+                settings.get(Setting.MEMORY));
     }
 
     private static Identity identity(

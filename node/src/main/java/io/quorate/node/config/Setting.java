@@ -1,7 +1,7 @@
 package io.quorate.node.config;
 
-import io.quorate.node.memory.MemoryBudget;
 import ch.qos.logback.classic.Level;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -48,10 +48,13 @@ public record Setting<T>(
     static final Setting<Path> BASE_PATH =
             of("base-path", "DIR", SettingTypes.PATH, "The data directory: keys, blocks, state and signing journal.");
     static final Setting<Boolean> TMP = flag("tmp", "Use a temporary base path, deleted on exit.");
-    static final Setting<MemoryBudget> MEMORY = of("memory", "SIZE", SettingTypes.MEMORY,
-"The memory of the whole process, such as 2GB. Default: a sixth of the machine, or three quarters of a"
-+ " container, from 512MB to 4GB.");
-static final Setting<Optional<Integer>> PRUNING = of(
+    static final Setting<MemoryBudget> MEMORY = of(
+            "memory",
+            "SIZE",
+            SettingTypes.MEMORY,
+            "The memory of the whole process, such as 2GB. Default: a sixth of the machine, or three quarters of a"
+                    + " container, from 512MB to 4GB.");
+    static final Setting<Optional<Integer>> PRUNING = of(
             "pruning",
             "archive|N",
             SettingTypes.PRUNING,

@@ -1,8 +1,8 @@
 package io.quorate.node.config;
 
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.api.text.Nearest;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -36,8 +36,9 @@ final class SettingTypes {
     static final ValueType<NodeConfig.Sync> SYNC = either(NodeConfig.Sync.BLOCKS, NodeConfig.Sync.SNAPSHOT);
     static final ValueType<Optional<Integer>> PRUNING = new ValueType<>(
             SettingTypes::pruning, kept -> kept.map(String::valueOf).orElseGet(() -> quoted(ARCHIVE)));
-    static final ValueType<MemoryBudget> MEMORY = new ValueType<>(MemoryBudget::parse, memory -> quoted(memory.toString()));
-static final ValueType<Pin> PIN = new ValueType<>(SettingTypes::pin, pin -> quoted(pin.toString()));
+    static final ValueType<MemoryBudget> MEMORY =
+            new ValueType<>(MemoryBudget::parse, memory -> quoted(memory.toString()));
+    static final ValueType<Pin> PIN = new ValueType<>(SettingTypes::pin, pin -> quoted(pin.toString()));
     static final ValueType<LogConfig.Format> LOG_FORMAT = either(LogConfig.Format.TEXT, LogConfig.Format.JSON);
     static final ValueType<List<String>> LIST = new ValueType<>(
             SettingTypes::list,

@@ -1,8 +1,7 @@
 package io.quorate.node.config;
 
-import java.util.stream.Stream;
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.api.text.Nearest;
+import io.quorate.node.memory.MemoryBudget;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +9,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The effective settings: for each setting, the value from the highest layer that has one. Immutable. */
 public final class Settings {
     /** Names the TOML file if no option does. */
-public static final String CONFIG_VARIABLE = "QUORATE_CONFIG";
+    public static final String CONFIG_VARIABLE = "QUORATE_CONFIG";
 
     private final Map<String, Resolved<?>> values;
 
@@ -41,29 +41,39 @@ public static final String CONFIG_VARIABLE = "QUORATE_CONFIG";
      * @throws OperatorException with all errors
      */
     public static Settings of(Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
-        return merge(layers(config, environment, options)); }
+        return merge(layers(config, environment, options));
+    }
 
-/**
- * The setting {@code memory} alone, from the same sources as {@link #of}. Other settings may be wrong.
- *
- * @throws OperatorException if the file cannot be read
- * @throws IllegalArgumentException if the value is wrong
- */
-public static MemoryBudget memory(Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
-return layers(config, environment, options).stream().flatMap(layer -> Stream.ofNullable(layer.entries().get(Setting.MEMORY.name())))
-.reduce((lower, higher) -> higher).map(entry -> Resolved.of(Setting.MEMORY, entry).value()).orElseThrow(); }
+    /**
+     * The setting {@code memory} alone, from the same sources as {@link #of}. Other settings may be wrong.
+     *
+     * @throws OperatorException if the file cannot be read
+     * @throws IllegalArgumentException if the value is wrong
+     */
+    public static MemoryBudget memory(
+            Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
+        return layers(config, environment, options).stream()
+                .flatMap(layer -> Stream.ofNullable(layer.entries().get(Setting.MEMORY.name())))
+                .reduce((lower, higher) -> higher)
+                .map(entry -> Resolved.of(Setting.MEMORY, entry).value())
+                .orElseThrow();
+    }
 
-private static List<SettingsLayer> layers(Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
-Optional<Path> file = config.or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE))
+    private static List<SettingsLayer> layers(
+            Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
+        Optional<Path> file = config.or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE))
                 .filter(text -> !text.isEmpty())
                 .map(Path::of));
         List<SettingsLayer> layers = new ArrayList<>();
         layers.add(SettingsLayer.defaults());
         file.ifPresent(path -> layers.add(SettingsLayer.toml(path)));
         layers.add(SettingsLayer.environment(environment));
-        layers.add(SettingsLayer.options(options)); return layers; }
+        layers.add(SettingsLayer.options(options));
+        return layers;
+    }
 
-private static Settings merge(List<SettingsLayer> layers) {List<String> problems = new ArrayList<>();
+    private static Settings merge(List<SettingsLayer> layers) {
+        List<String> problems = new ArrayList<>();
         Map<String, SettingsLayer.Entry> entries = new TreeMap<>();
         for (SettingsLayer settingsLayer : layers) {
             problems.addAll(settingsLayer.problems());

@@ -1,13 +1,13 @@
 package io.quorate.node.config;
 
-import io.quorate.node.memory.MachineMemory;
-import io.quorate.node.memory.MemoryBudget;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.Syntax;
 import io.quorate.crypto.file.SmallFile;
+import io.quorate.node.memory.MachineMemory;
+import io.quorate.node.memory.MemoryBudget;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -50,8 +50,10 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
         for (Setting<?> setting : Setting.all()) {
             setting.byDefault().ifPresent(text -> entries.put(setting.name(), new Entry(text, "default")));
         }
-        entries.put(Setting.MEMORY.name(), new Entry(MemoryBudget.byDefault(MachineMemory.read(), 1).toString(), "default"));
-return new SettingsLayer(entries, List.of());
+        entries.put(
+                Setting.MEMORY.name(),
+                new Entry(MemoryBudget.byDefault(MachineMemory.read(), 1).toString(), "default"));
+        return new SettingsLayer(entries, List.of());
     }
 
     /** The settings in a TOML file: plain keys, no sections. Paths are relative to the file, wherever the node is started. */

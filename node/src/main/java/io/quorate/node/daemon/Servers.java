@@ -1,6 +1,5 @@
 package io.quorate.node.daemon;
 
-import io.quorate.node.memory.MemoryBudget;
 import io.netty.util.NetUtil;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.node.config.Chains;
@@ -11,6 +10,7 @@ import io.quorate.node.config.TokenFile;
 import io.quorate.node.http.HttpLimits;
 import io.quorate.node.http.PortInUseException;
 import io.quorate.node.log.StartupLog;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.node.p2p.identity.PeerIds;
 import io.quorate.node.rpc.RpcConfig;

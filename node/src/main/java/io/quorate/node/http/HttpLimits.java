@@ -57,9 +57,18 @@ public record HttpLimits(
     }
 
     /** A copy whose buffers follow a node's memory. The longest answer, 16 MiB, still fits. */
-public HttpLimits within(MemoryBudget memory) { return new HttpLimits(bodyBytes, memory.scale(totalBufferedBytes, 20L << 20), connections, idleTimeout, requestTimeout, responseTimeout, sockets.within(memory)); }
+    public HttpLimits within(MemoryBudget memory) {
+        return new HttpLimits(
+                bodyBytes,
+                memory.scale(totalBufferedBytes, 20L << 20),
+                connections,
+                idleTimeout,
+                requestTimeout,
+                responseTimeout,
+                sockets.within(memory));
+    }
 
-/** A copy with other limits of WebSockets. */
+    /** A copy with other limits of WebSockets. */
     public HttpLimits withSockets(SocketLimits other) {
         return new HttpLimits(
                 bodyBytes, totalBufferedBytes, connections, idleTimeout, requestTimeout, responseTimeout, other);

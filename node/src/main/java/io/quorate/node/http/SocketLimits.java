@@ -1,9 +1,9 @@
 package io.quorate.node.http;
 
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.limits.Limit;
 import io.quorate.node.limits.LimitTree;
 import io.quorate.node.limits.Resource;
+import io.quorate.node.memory.MemoryBudget;
 import java.time.Duration;
 
 /**
@@ -51,9 +51,18 @@ public record SocketLimits(
         tree.capacity(Resource.WEBSOCKET_QUEUE, Limit.ofCallers(totalQueueBytes));
     }
 
-    SocketLimits within(MemoryBudget memory) { return new SocketLimits(messageBytes, inFlight, queueBytes, memory.scale(totalQueueBytes, 2L * queueBytes), sockets, pingInterval, timeout); }
+    SocketLimits within(MemoryBudget memory) {
+        return new SocketLimits(
+                messageBytes,
+                inFlight,
+                queueBytes,
+                memory.scale(totalQueueBytes, 2L * queueBytes),
+                sockets,
+                pingInterval,
+                timeout);
+    }
 
-/** A copy with another timeout. */
+    /** A copy with another timeout. */
     public SocketLimits withTimeout(Duration other) {
         return new SocketLimits(messageBytes, inFlight, queueBytes, totalQueueBytes, sockets, pingInterval, other);
     }

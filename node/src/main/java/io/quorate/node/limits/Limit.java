@@ -1,10 +1,10 @@
 package io.quorate.node.limits;
 
-import java.util.function.LongUnaryOperator;
 import io.quorate.node.limits.ResourceScope.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The numbers of one {@link Resource}.
@@ -52,10 +52,13 @@ public record Limit(Map<Level, Long> amounts, Duration burst, Duration maxWait) 
     }
 
     /** A copy with each amount changed. */
-Limit map(LongUnaryOperator change) { Map<Level, Long> changed = new HashMap<>(amounts);
-changed.replaceAll((level, amount) -> change.applyAsLong(amount)); return new Limit(changed, burst, maxWait); }
+    Limit map(LongUnaryOperator change) {
+        Map<Level, Long> changed = new HashMap<>(amounts);
+        changed.replaceAll((level, amount) -> change.applyAsLong(amount));
+        return new Limit(changed, burst, maxWait);
+    }
 
-/** The amount of this scope itself; {@link Long#MAX_VALUE} if it has none. */
+    /** The amount of this scope itself; {@link Long#MAX_VALUE} if it has none. */
     long at(ResourceScope scope) {
         Long amount = amounts.get(scope.level());
         return amount == null ? Long.MAX_VALUE : amount;

@@ -1,7 +1,7 @@
 package io.quorate.node.limits;
 
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.limits.ResourceScope.Level;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.transport.Clocks;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /** The limits of one node: what each scope uses of each {@link Resource}. Thread-safe. */
 public final class LimitTree {
-    private final Clocks clocks; private final MemoryBudget memory;
+    private final Clocks clocks;
+    private final MemoryBudget memory;
     private final Map<Resource, Capacity> capacities = new ConcurrentHashMap<>();
     private final Map<Resource, Rate> rates = new ConcurrentHashMap<>();
     private final Map<Counted, LongAdder> exceeded = new ConcurrentHashMap<>();
@@ -19,12 +20,19 @@ public final class LimitTree {
     private record Counted(Resource resource, Level branch) {}
 
     /** A tree whose queues have their full size. */
-public LimitTree(Clocks clocks) { this(clocks, MemoryBudget.FULL_QUEUES); }
+    public LimitTree(Clocks clocks) {
+        this(clocks, MemoryBudget.FULL_QUEUES);
+    }
 
-public LimitTree(Clocks clocks, MemoryBudget memory) { this.clocks = clocks; this.memory = memory; }
+    public LimitTree(Clocks clocks, MemoryBudget memory) {
+        this.clocks = clocks;
+        this.memory = memory;
+    }
 
-/** The budget from which the limits in bytes follow. */
-public MemoryBudget memory() { return memory; }
+    /** The budget from which the limits in bytes follow. */
+    public MemoryBudget memory() {
+        return memory;
+    }
 
     /** A resource that is held. */
     public Capacity capacity(Resource resource) {

@@ -1,6 +1,5 @@
 package io.quorate.node.limits;
 
-import io.quorate.node.memory.MemoryBudget;
 import static io.quorate.node.limits.ResourceScope.Level.CLIENT;
 import static io.quorate.node.limits.ResourceScope.Level.HANDSHAKES;
 import static io.quorate.node.limits.ResourceScope.Level.MEMBER;
@@ -11,6 +10,7 @@ import static io.quorate.node.limits.ResourceScope.Level.PUBLIC;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
+import io.quorate.node.memory.MemoryBudget;
 import java.util.Locale;
 
 /**
@@ -92,12 +92,19 @@ public enum Resource {
 
     private final long least;
 
-Resource(Limit limit) { this(limit, Long.MAX_VALUE); }
+    Resource(Limit limit) {
+        this(limit, Long.MAX_VALUE);
+    }
 
-Resource(Limit limit, long least) { this.limit = limit; this.least = least; }
+    Resource(Limit limit, long least) {
+        this.limit = limit;
+        this.least = least;
+    }
 
-/** The numbers of a node with this much memory. */
-Limit limit(MemoryBudget memory) { return limit.map(full -> memory.scale(full, least)); }
+    /** The numbers of a node with this much memory. */
+    Limit limit(MemoryBudget memory) {
+        return limit.map(full -> memory.scale(full, least));
+    }
 
     /** The full numbers, unless a server sets its own. */
     public Limit limit() {

@@ -1,10 +1,10 @@
 package io.quorate.node.log;
 
-import io.quorate.node.memory.MachineMemory;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.memory.MachineMemory;
 import io.quorate.node.transport.Transport;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.Genesis;
@@ -44,8 +44,8 @@ public final class StartupLog {
                                         : "holds validator key {}, and votes only once the validator set names it: see quorate validator status",
                                 signer.publicKey().brief()),
                         () -> LOG.info("follows the chain without voting"));
-LOG.info("memory {}", config.memory().describe(Runtime.getRuntime().maxMemory()));
-config.memory().shortage(MachineMemory.read()).ifPresent(LOG::warn);
+        LOG.info("memory {}", config.memory().describe(Runtime.getRuntime().maxMemory()));
+        config.memory().shortage(MachineMemory.read()).ifPresent(LOG::warn);
     }
 
     /** Warns of features that are unavailable but do not prevent the start. */

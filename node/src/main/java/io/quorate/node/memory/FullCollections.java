@@ -1,7 +1,7 @@
 package io.quorate.node.memory;
 
-import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
 import java.util.Optional;
 
 /**
@@ -15,8 +15,11 @@ public final class FullCollections {
 
     /** Returns a check to run about once a second. It does nothing on Java 17, or with another collector. */
     public static Runnable check() {
-        Optional<MemoryPoolMXBean> old = Runtime.version().feature() == 17 ? Optional.empty()
-                : ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getName().equals("Tenured Gen")).findFirst();
+        Optional<MemoryPoolMXBean> old = Runtime.version().feature() == 17
+                ? Optional.empty()
+                : ManagementFactory.getMemoryPoolMXBeans().stream()
+                        .filter(pool -> pool.getName().equals("Tenured Gen"))
+                        .findFirst();
         return () -> old.ifPresent(pool -> {
             if (isDue(pool.getUsage().getUsed(), pool.getCollectionUsage().getUsed())) {
                 System.gc();

@@ -1,10 +1,10 @@
 package io.quorate.node.memory;
 
-import java.util.stream.Stream;
 import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The memory that this process can get. Java's own report needs {@code jdk.management}, which a bare runtime lacks, and
@@ -40,8 +40,12 @@ public record MachineMemory(long bytes, boolean isContainer) {
 
     /** Those of a group and of its ancestors, in versions 2 and 1. */
     private static Stream<Path> limitFiles(Path mount, String group) {
-        return Stream.iterate(Path.of(mount + group), path -> path.startsWith(mount), path -> path.resolve("..").normalize())
-                .flatMap(path -> Stream.of("memory.max", "memory.limit_in_bytes").map(path::resolve));
+        return Stream.iterate(
+                        Path.of(mount + group),
+                        path -> path.startsWith(mount),
+                        path -> path.resolve("..").normalize())
+                .flatMap(
+                        path -> Stream.of("memory.max", "memory.limit_in_bytes").map(path::resolve));
     }
 
     private static Stream<String> lines(Path file) {

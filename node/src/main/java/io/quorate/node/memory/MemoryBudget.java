@@ -1,8 +1,8 @@
 package io.quorate.node.memory;
 
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -48,7 +48,8 @@ public record MemoryBudget(long total) {
         if (!size.matches()) {
             throw new IllegalArgumentException("is not a size: give a number with MB, GB, MiB or GiB, such as 2GB");
         }
-        double unit = Math.pow(size.group(3).isEmpty() ? 1_000 : 1_024, size.group(2).equalsIgnoreCase("M") ? 2 : 3);
+        double unit =
+                Math.pow(size.group(3).isEmpty() ? 1_000 : 1_024, size.group(2).equalsIgnoreCase("M") ? 2 : 3);
         return new MemoryBudget(Math.round(Double.parseDouble(size.group(1)) * unit) / MB * MB);
     }
 
@@ -118,7 +119,8 @@ public record MemoryBudget(long total) {
      */
     public String describe(long maxHeap) {
         boolean overridden = Math.abs(maxHeap - heap()) > heap() / 20;
-        return total / MB + " MB: heap " + heap() / MB + ", store " + store() / MB + ", network " + network() / MB + ", Java itself " + runtime() / MB
+        return total / MB + " MB: heap " + heap() / MB + ", store " + store() / MB + ", network " + network() / MB
+                + ", Java itself " + runtime() / MB
                 + (overridden ? "; but Java was started with a heap of " + maxHeap / MB + " MB" : "");
     }
 
@@ -128,7 +130,8 @@ public record MemoryBudget(long total) {
             return Optional.empty();
         }
         return Optional.of("this " + (machine.isContainer() ? "container" : "machine") + " has " + machine.bytes() / MB
-                + " MB, and the node may take " + total / MB + " MB: " + (machine.bytes() < MIN_TOTAL ? "provide more memory" : "lower --memory")
+                + " MB, and the node may take " + total / MB + " MB: "
+                + (machine.bytes() < MIN_TOTAL ? "provide more memory" : "lower --memory")
                 + ", or the system may kill the node (status 137)");
     }
 

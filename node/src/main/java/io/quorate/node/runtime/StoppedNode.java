@@ -1,6 +1,5 @@
 package io.quorate.node.runtime;
 
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
@@ -19,6 +18,7 @@ import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.limits.LimitTree;
 import io.quorate.node.log.ModuleErrorLog;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;

@@ -47,7 +47,8 @@ final class StoreOpener implements AutoCloseable {
     }
 
     private Optional<RocksBlockStore> read() {
-        return Stores.findReadOnly(base, genesis, RocksLimits.within(config.memory().store()));
+        return Stores.findReadOnly(
+                base, genesis, RocksLimits.within(config.memory().store()));
     }
 
     void check() {

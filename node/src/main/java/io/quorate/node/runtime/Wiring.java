@@ -1,7 +1,5 @@
 package io.quorate.node.runtime;
 
-import io.quorate.node.memory.FullCollections;
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.chain.Chain;
@@ -34,6 +32,8 @@ import io.quorate.node.log.ModuleErrorLog;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.log.StartupLog;
 import io.quorate.node.log.UpgradeLog;
+import io.quorate.node.memory.FullCollections;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.clients.BacklogLimit;
@@ -125,8 +125,9 @@ final class Wiring {
      * @param resources collects everything that is opened; the caller closes it, also if this constructor fails
      */
     Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Resources resources) {
-        this.genesis = config.genesis(); this.limits = new LimitTree(Clocks.system(), config.memory());
-MempoolConfig mempool = mempool(config.memory());
+        this.genesis = config.genesis();
+        this.limits = new LimitTree(Clocks.system(), config.memory());
+        MempoolConfig mempool = mempool(config.memory());
         LoadedChain loaded = Chains.load(genesis, config.modules());
 
         BasePath base = resources.add(BasePath.lock(config.storage().basePath()));
@@ -299,9 +300,12 @@ MempoolConfig mempool = mempool(config.memory());
     }
 
     /** A few seconds of a typical network's throughput: more pending transactions would only wait longer. At least one block. */
-static MempoolConfig mempool(MemoryBudget memory) { return new MempoolConfig(10_000, memory.scale(32L << 20, Parameters.MAX_LIMITS.bytes()), 4_000); }
+    static MempoolConfig mempool(MemoryBudget memory) {
+        return new MempoolConfig(10_000, memory.scale(32L << 20, Parameters.MAX_LIMITS.bytes()), 4_000);
+    }
 
-private void schedule(Resources resources) { events.every(CHECK_INTERVAL, FullCollections.check());
+    private void schedule(Resources resources) {
+        events.every(CHECK_INTERVAL, FullCollections.check());
         events.every(CHECK_INTERVAL, this::report);
         events.every(CHECK_INTERVAL, this::reportUpgrade);
         events.every(CHECK_INTERVAL, peerLog::summarize);

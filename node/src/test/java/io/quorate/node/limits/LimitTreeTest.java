@@ -1,11 +1,12 @@
 package io.quorate.node.limits;
 
-import io.quorate.node.transport.Clocks;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.quorate.node.memory.MemoryBudget;
-import io.quorate.protocol.gossip.CatchUp;
-import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.memory.MemoryBudget;
+import io.quorate.node.transport.Clocks;
+import io.quorate.protocol.gossip.CatchUp;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LimitTreeTest {
     private final LimitTree tree = new LimitTree(Clocks.system(), MemoryBudget.MINIMUM);
@@ -15,7 +16,8 @@ class LimitTreeTest {
     @ParameterizedTest
     @EnumSource(names = {"CONSENSUS_QUEUE", "BULK_QUEUE"})
     void withTheLeastMemoryAQueueShrinksToTheLargestBlock(Resource queue) {
-        assertThat(tree.capacity(queue).reserve(member, CatchUp.MAX_WAITING_BYTES)).isPresent();
+        assertThat(tree.capacity(queue).reserve(member, CatchUp.MAX_WAITING_BYTES))
+                .isPresent();
         assertThat(tree.capacity(queue).reserve(member, 1)).isEmpty();
     }
 

@@ -33,7 +33,7 @@ public record LocalNodes(Path directory) {
                 "port",
                 "0"));
         settings.put("memory", "512MB");
-settings.putAll(more);
+        settings.putAll(more);
         return NodeConfig.of(Settings.of(Optional.empty(), Map.of(), settings), Map.of());
     }
 

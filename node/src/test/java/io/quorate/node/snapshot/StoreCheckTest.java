@@ -85,7 +85,8 @@ class StoreCheckTest {
                 usual.voting(),
                 usual.rpc(),
                 usual.metrics(),
-                usual.log(), usual.memory());
+                usual.log(),
+                usual.memory());
         try (Node node = LocalNodes.start(config)) {
             for (int i = 0; i < TRANSACTIONS; i++) {
                 Transaction transaction = LocalNodes.value(node, i);

@@ -15,9 +15,11 @@ public record RocksLimits(long cacheBytes, long writeBufferBytes, int openFiles)
     public static final RocksLimits SMALL = new RocksLimits(8L << 20, 4L << 20, 64);
 
     /** The limits of a store that may take this many bytes outside the heap, up to half of them as direct buffers. */
-public static RocksLimits within(long bytes) { return new RocksLimits(bytes / 2, bytes / 4, DEFAULT.openFiles()); }
+    public static RocksLimits within(long bytes) {
+        return new RocksLimits(bytes / 2, bytes / 4, DEFAULT.openFiles());
+    }
 
-public RocksLimits {
+    public RocksLimits {
         if (writeBufferBytes < 1 << 20 || cacheBytes < writeBufferBytes || openFiles < 32) {
             throw new IllegalArgumentException("a database with a cache of " + cacheBytes + " bytes, write buffers of "
                     + writeBufferBytes + " and " + openFiles + " files");

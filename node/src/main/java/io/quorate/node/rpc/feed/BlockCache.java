@@ -16,9 +16,12 @@ final class BlockCache {
     private record Cached(FinalBlock block, long bytes) {}
 
     private final Map<Long, Cached> blocks = new LinkedHashMap<>(2 * MAX_BLOCKS, 1, true);
-    private final long maxBytes; private long bytes;
+    private final long maxBytes;
+    private long bytes;
 
-BlockCache(MemoryBudget memory) { this.maxBytes = memory.scale(MAX_BYTES, 0); }
+    BlockCache(MemoryBudget memory) {
+        this.maxBytes = memory.scale(MAX_BYTES, 0);
+    }
 
     Optional<FinalBlock> get(long height) {
         return Optional.ofNullable(blocks.get(height)).map(Cached::block);

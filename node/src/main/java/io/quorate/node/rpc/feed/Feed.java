@@ -68,7 +68,8 @@ public final class Feed implements AutoCloseable {
         this.node = node;
         this.limits = limits;
         this.nanos = nanos;
-        this.budget = budget; this.recent = new BlockCache(node.limits().memory());
+        this.budget = budget;
+        this.recent = new BlockCache(node.limits().memory());
         this.slots = node.limits().capacity(Resource.SUBSCRIPTIONS, Limit.ofCallers(limits.total()));
         this.thread = new ScheduledThreadPoolExecutor(1, task -> {
             Thread worker = new Thread(task, "rpc-feed");

@@ -1,9 +1,9 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.node.memory.MemoryBudget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.EmptyBlocks;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.port.Application.Event;
 import java.util.Collections;
 import java.util.List;

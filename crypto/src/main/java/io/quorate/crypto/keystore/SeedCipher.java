@@ -59,7 +59,8 @@ final class SeedCipher {
         }
     }
 
-    private static byte[] key(Passphrase passphrase, byte[] salt, ScryptCost cost) {
+    /** One at a time: each takes 64 MiB, and the heap of a small node has no room for two. */
+    private static synchronized byte[] key(Passphrase passphrase, byte[] salt, ScryptCost cost) {
         byte[] secret = passphrase.utf8();
         try {
             return SCrypt.generate(secret, salt, cost.n(), cost.r(), cost.p(), KEY_BYTES);

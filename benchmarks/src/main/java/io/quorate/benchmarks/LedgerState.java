@@ -9,12 +9,12 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -31,9 +31,7 @@ import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -53,7 +51,7 @@ final class LedgerState {
 
     private final Genesis genesis;
     private final Chain ledger;
-    private final Map<StateKey, byte[]> entries = new HashMap<>();
+    private final MemoryState entries = new MemoryState();
     private ValidatorSet set;
     private Epoch epoch = new Epoch(1);
     private long height;
@@ -155,8 +153,8 @@ final class LedgerState {
                 .signed(UNCHECKED);
     }
 
-    ReadableState read() {
-        return key -> Optional.ofNullable(entries.get(key));
+    MerkleState read() {
+        return entries;
     }
 
     /** Executes a block of these transactions without changing the state. */
@@ -224,9 +222,7 @@ final class LedgerState {
     }
 
     private void apply(StateChanges changes) {
-        changes.entries()
-                .forEach((key, value) ->
-                        value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
+        entries.apply(changes);
     }
 
     /**

@@ -1,10 +1,7 @@
 package io.quorate.benchmarks;
 
-import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.Space;
-import io.quorate.chain.state.StateTree;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
@@ -46,7 +43,7 @@ public class OperationBenchmark {
         Execution execution = state.execute(block);
         LedgerState.requireAllOk(execution);
         execution.changes().entries().forEach((key, value) -> {
-            if (Space.isProven(key)) {
+            if (key.isProven()) {
                 proven.put(key, value);
             }
         });
@@ -59,10 +56,7 @@ public class OperationBenchmark {
 
     /** Updates only the state tree, with the changes of the same block. */
     @Benchmark
-    public Hash stateTree() {
-        Overlay overlay = new Overlay(state.read());
-        proven.forEach(
-                (key, value) -> value.ifPresentOrElse(bytes -> overlay.put(key, bytes), () -> overlay.delete(key)));
-        return StateTree.update(overlay);
+    public StateChanges stateTree() {
+        return StateChanges.of(state.read(), proven);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation;
-import io.quorate.chain.state.Space;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.port.Application.Execution;
@@ -42,7 +41,7 @@ class WorkloadTest {
         Execution execution = state.execute(Workload.DROP_PRUNED_VOTE.block(state));
 
         assertThat(execution.changes().entries().entrySet().stream()
-                        .filter(entry -> Space.isProven(entry.getKey()))
+                        .filter(entry -> entry.getKey().isProven())
                         .filter(entry -> entry.getValue().equals(Optional.empty())))
                 .hasSizeGreaterThanOrEqualTo(Workload.BLOCK);
     }

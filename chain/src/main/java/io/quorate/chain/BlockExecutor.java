@@ -9,13 +9,12 @@ import io.quorate.chain.staking.EpochEnd;
 import io.quorate.chain.staking.PastSets;
 import io.quorate.chain.staking.Production;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.StateTree;
 import io.quorate.chain.window.TransactionWindow;
 import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
@@ -31,6 +30,7 @@ import java.util.List;
  * <p>Upkeep has limits of its own. It is metered, but never makes a block invalid.
  */
 final class BlockExecutor {
+    private final MerkleState parent;
     private final Overlay state;
     private final Router router;
     private final BlockContext block;
@@ -45,8 +45,9 @@ final class BlockExecutor {
     private boolean hasEvidence;
 
     /** Begins the block with an upgrade that is due, and its upkeep. The node must have the modules for both. */
-    BlockExecutor(ReadableState parent, ModuleVersions modules, BlockContext block) {
+    BlockExecutor(MerkleState parent, ModuleVersions modules, BlockContext block) {
         this.state = new Overlay(parent);
+        this.parent = parent;
         this.block = block;
         this.totalWork = modules.upgrade(state, events);
         this.router = modules.of(state).orElseThrow();
@@ -85,7 +86,7 @@ final class BlockExecutor {
     /** Ends the block after the included transactions. Call it once. */
     Execution finish(Genesis genesis) {
         ExecutionScope scope = new ExecutionScope(state, WorkMeter.unlimited());
-        TransactionWindow.advance(scope.state(), block.time(), included);
+        TransactionWindow.advance(scope.state(), block.height(), block.time(), included);
         ValidatorSet next = block.validators();
         if (block.lastOfEpoch()) {
             next = new EpochEnd(scope.state(), block, genesis.staking(), scope.events()).run();
@@ -93,8 +94,8 @@ final class BlockExecutor {
         }
         scope.events().forEach(scope.meter()::charge);
         close(scope, true);
-        return new Execution(
-                StateTree.update(state), new StateChanges(state.changes()), results, events, next, totalWork);
+        StateChanges changes = StateChanges.of(parent, state.changes());
+        return new Execution(changes.over(parent).root(), changes, results, events, next, totalWork);
     }
 
     private void close(ExecutionScope scope, boolean apply) {

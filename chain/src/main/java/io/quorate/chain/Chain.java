@@ -18,7 +18,6 @@ import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.ChainRules;
 import io.quorate.chain.staking.StakingRules;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.StateTree;
 import io.quorate.chain.window.TransactionWindow;
 import io.quorate.chain.work.Price;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -28,6 +27,7 @@ import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.receipt.Outcome;
@@ -180,13 +180,9 @@ public final class Chain implements Application {
         }
         Overlay state = StakingRules.firstEntries(genesis);
         modules.of(state).orElseThrow().hosts().forEach(host -> host.initialize(state));
+        StateChanges changes = StateChanges.of(MerkleState.empty(), state.changes());
         return new Execution(
-                StateTree.update(state),
-                new StateChanges(state.changes()),
-                List.of(),
-                List.of(),
-                genesis.validators(),
-                0);
+                changes.over(MerkleState.empty()).root(), changes, List.of(), List.of(), genesis.validators(), 0);
     }
 
     /**
@@ -212,18 +208,18 @@ public final class Chain implements Application {
     }
 
     @Override
-    public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+    public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         return execute(false, parent, context, transactions);
     }
 
     @Override
-    public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+    public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         return execute(true, parent, context, transactions);
     }
 
     /** @param proposing whether the block may end before its last transaction */
     private Outcome execute(
-            boolean proposing, ReadableState parent, BlockContext context, List<Transaction> transactions) {
+            boolean proposing, MerkleState parent, BlockContext context, List<Transaction> transactions) {
         unsupported(parent).ifPresent(reason -> {
             throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason);
         });

@@ -8,10 +8,8 @@ import io.quorate.chain.staking.ActivationForecast;
 import io.quorate.chain.staking.ConsensusKeys;
 import io.quorate.chain.staking.StakeTotals;
 import io.quorate.chain.staking.ValidatorAccount;
-import io.quorate.chain.state.StateTree;
 import io.quorate.chain.window.Absence;
 import io.quorate.chain.window.Periods;
-import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
@@ -104,11 +102,6 @@ public record ChainQueries(ReadableState state) {
                     .orElseThrow(() -> new IllegalStateException("a penalty of the order is missing")));
         }
         return page;
-    }
-
-    /** Proves against the state root in a block's header the value of an entry, or its absence. */
-    public SparseMerkleProof prove(StateKey key) {
-        return StateTree.prove(state, key);
     }
 
     /**

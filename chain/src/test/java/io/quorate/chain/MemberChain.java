@@ -44,14 +44,14 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
-import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -98,7 +98,7 @@ final class MemberChain {
     ValidatorSet set;
     Epoch epoch = new Epoch(1);
     BlockTime time = new BlockTime(1_700_000_000_000L);
-    private final Map<StateKey, byte[]> entries = new TreeMap<>();
+    private MemoryState entries = new MemoryState();
     private long height;
     private long salt;
 
@@ -192,9 +192,10 @@ final class MemberChain {
                 genesis.parameters(),
                 new Genesis.Restart(ID, new Height(1), new BlockId(Hash.ZERO), Hash.ZERO));
         List<StateEntry> old = stateEntries();
-        entries.clear();
-        store(RestartState.inherit(state(), old));
-        store(RestartState.seatValidators(state(), genesis));
+        entries = new MemoryState();
+        store(StateChanges.of(entries, RestartState.inherit(state(), old).entries()));
+        store(StateChanges.of(
+                entries, RestartState.seatValidators(state(), genesis).entries()));
         new DerivedEntries(state(), this::store).add(stateEntries());
         install();
         set = genesis.validators();
@@ -202,9 +203,10 @@ final class MemberChain {
     }
 
     private List<StateEntry> stateEntries() {
-        return entries.entrySet().stream()
-                .map(entry -> new StateEntry(entry.getKey(), entry.getValue()))
-                .toList();
+        return new TreeMap<>(entries.entries())
+                .entrySet().stream()
+                        .map(entry -> new StateEntry(entry.getKey(), entry.getValue()))
+                        .toList();
     }
 
     static Signer key(String name) {
@@ -376,15 +378,13 @@ final class MemberChain {
     }
 
     private void store(StateChanges changes) {
-        changes.entries()
-                .forEach((key, value) ->
-                        value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
+        entries.apply(changes);
     }
 
     // ---- state
 
-    ReadableState state() {
-        return key -> Optional.ofNullable(entries.get(key));
+    MerkleState state() {
+        return entries;
     }
 
     Member member(String name) {

@@ -31,8 +31,9 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Refusal;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.tree.Bucket;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -126,12 +127,16 @@ class ModuleFaultsTest {
             .withModules(List.of(new Marker().schema().spec(NONE)));
     private final Chain chain = new Chain(
             genesis, List.of(new Marker()), SCHEME, SCHEME, (module, method, exception) -> reported.add(method));
-    private final ReadableState state = chain.genesis(genesis).changes().over(key -> {
-        if (key.equals(TableKeys.of(MARKS, "damaged"))) {
-            throw new StorageException("bad sector");
-        }
-        return Optional.empty();
-    });
+    private final MerkleState state = chain.genesis(genesis)
+            .changes()
+            .over(MerkleState.of(
+                    key -> {
+                        if (key.equals(TableKeys.of(MARKS, "damaged"))) {
+                            throw new StorageException("bad sector");
+                        }
+                        return Optional.empty();
+                    },
+                    Bucket.EMPTY));
 
     private static byte[] call(String name) {
         return Operation.of("m", Value.newBuilder().setStringValue(name).build())

@@ -131,7 +131,7 @@ class ArchitectureTest {
 
     @Test
     void storageHasLayers() {
-        assertLayers("storage", ROOT, "journal rocks", "state", "blocks", "snapshot");
+        assertLayers("storage", ROOT, "files", "journal rocks tree", "state", "blocks", "snapshot");
     }
 
     @Test

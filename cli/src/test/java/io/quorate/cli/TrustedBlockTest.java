@@ -11,7 +11,6 @@ import io.quorate.ledger.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
@@ -187,7 +186,7 @@ class TrustedBlockTest {
 
         History(String name, ValidatorSet second) {
             base = BasePath.open(directory.resolve(name));
-            store = Stores.open(base, GENESIS, RocksLimits.SMALL);
+            store = RocksBlockStore.open(base, GENESIS.chain(), RocksLimits.SMALL);
             store.commit(GenesisBlock.of(
                     GENESIS, Ledger.chain(GENESIS, SignatureSchemes.ed25519(), SignatureSchemes.ed25519())));
             add(1, FOUNDER, second);

@@ -244,7 +244,7 @@ final class LedgerChain {
                     new Receipt.Unexecuted(
                             id,
                             expiry,
-                            new Receipt.Entry(LedgerEntries.EXECUTED, "", snapshot.get(key), queries.prove(key)),
+                            new Receipt.Entry(LedgerEntries.EXECUTED, "", snapshot.get(key), snapshot.prove(key)),
                             ((Absence.Proven) queries.absence(id, expiry)).gaps()),
                     Optional.empty());
         }

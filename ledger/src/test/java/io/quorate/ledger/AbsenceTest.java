@@ -59,7 +59,7 @@ class AbsenceTest {
     /** Verifies the proofs like a client, which has only the bytes of the entry and the proofs. */
     private boolean isProvenAbsent(TransactionId id, BlockTime expiry, List<SparseMerkleProof> gaps) {
         byte[] entry = chain.state().get(ChainQueries.executedKey()).orElseThrow();
-        assertThat(new ChainQueries(chain.state())
+        assertThat(chain.state()
                         .prove(ChainQueries.executedKey())
                         .includes(chain.root(), ChainQueries.executedKey().toBytes(), entry))
                 .isTrue();

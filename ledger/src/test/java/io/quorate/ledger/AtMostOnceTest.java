@@ -7,13 +7,16 @@ import io.quorate.chain.Chain;
 import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.staking.Production;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.StateTree;
+import io.quorate.chain.state.Space;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.ledger.values.KvOperation.PutValue;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
@@ -162,7 +165,7 @@ class AtMostOnceTest {
     }
 
     @Test
-    void eachBlockRemovesABoundedNumberOfIds() {
+    void eachBlockRetiresABoundedNumberOfIds() {
         int inBlock = 1500;
         for (int block = 0; block < 8; block++) {
             List<Transaction> transactions = new ArrayList<>();
@@ -186,13 +189,31 @@ class AtMostOnceTest {
     void anEmptyBlockChangesOnlyTheBlockCountOfItsProposer() {
         chain.succeed(ANNA, OPERATION);
         chain.block(chain.time().plus(HOUR), List.of());
-        ReadableState before = chain.copyOfState();
+        MerkleState before = chain.copyOfState();
 
         chain.block();
 
         Overlay counted = new Overlay(before);
         Production.count(counted, new Epoch(1), new ValidatorIndex(0));
-        assertThat(StateTree.update(counted)).isEqualTo(chain.root());
+        assertThat(StateChanges.of(before, counted.changes()).over(before).root())
+                .isEqualTo(chain.root());
+    }
+
+    @Test
+    void aReplayIsRefusedAlsoIfTheIndexIsUnreadable() {
+        Transaction executed = chain.transaction(ANNA, OPERATION);
+        chain.block(executed);
+        ReadableState damaged = key -> {
+            if (Space.KNOWN_TRANSACTION.isOf(key)) {
+                throw new StorageException("bad sector");
+            }
+            return chain.state().get(key);
+        };
+
+        assertThat(chain.ledger().refuse(damaged, chain.time(), executed).map(Refusal::code))
+                .contains(Chain.ALREADY_KNOWN);
+        assertThat(chain.ledger().refuse(damaged, chain.time(), chain.transaction(ANNA, OPERATION)))
+                .isEmpty();
     }
 
     private String refusal(BlockTime time, Transaction transaction) {

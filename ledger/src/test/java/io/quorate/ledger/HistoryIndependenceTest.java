@@ -13,6 +13,7 @@ import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
 import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
@@ -37,7 +38,7 @@ class HistoryIndependenceTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void forDecisionsAndValues(long seed) {
         LedgerTestChain chain = RandomChain.fresh();
-        NodeHistories nodes = new NodeHistories(chain.ledger(), chain.entries(), seed);
+        NodeHistories nodes = new NodeHistories(chain.ledger(), MemoryState.of(chain.entries()), seed);
         for (RandomChain.Step step : RandomChain.steps(seed, 120)) {
             nodes.execute(chain.context(step.time()), step.transactions());
             chain.block(step.time(), step.transactions());
@@ -62,7 +63,7 @@ class HistoryIndependenceTest {
         Random random = new Random(seed);
         LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 30, Duration.ZERO, List.of()));
         VOTERS.forEach(id -> chain.succeed(ANNA, new RegisterInstance(id)));
-        NodeHistories nodes = new NodeHistories(chain.ledger(), chain.entries(), seed);
+        NodeHistories nodes = new NodeHistories(chain.ledger(), MemoryState.of(chain.entries()), seed);
         int full = 0;
         for (int block = 0; block < 12; block++) {
             // Before each pruning, all deadlines pass.

@@ -74,22 +74,22 @@ class LedgerQueriesTest {
 
         byte[] decision = chain.entries().get(LedgerQueries.decisionKey("lunch"));
         assertThat(Decision.fromBytes(decision).result(chain.time())).contains("soup");
-        assertThat(new ChainQueries(chain.state())
+        assertThat(chain.state()
                         .prove(LedgerQueries.decisionKey("lunch"))
                         .includes(
                                 chain.root(), LedgerQueries.decisionKey("lunch").toBytes(), decision))
                 .isTrue();
         byte[] instance = chain.entries().get(LedgerQueries.instanceKey("i"));
-        assertThat(new ChainQueries(chain.state())
+        assertThat(chain.state()
                         .prove(LedgerQueries.instanceKey("i"))
                         .includes(chain.root(), LedgerQueries.instanceKey("i").toBytes(), instance))
                 .isTrue();
         byte[] value = chain.entries().get(LedgerQueries.valueKey("k"));
-        assertThat(new ChainQueries(chain.state())
+        assertThat(chain.state()
                         .prove(LedgerQueries.valueKey("k"))
                         .includes(chain.root(), LedgerQueries.valueKey("k").toBytes(), value))
                 .isTrue();
-        assertThat(new ChainQueries(chain.state())
+        assertThat(chain.state()
                         .prove(LedgerQueries.valueKey("other"))
                         .excludes(chain.root(), LedgerQueries.valueKey("other").toBytes()))
                 .isTrue();

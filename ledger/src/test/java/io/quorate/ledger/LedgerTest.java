@@ -5,7 +5,6 @@ import static io.quorate.ledger.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.Chain;
-import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.ledger.ballots.BallotRule;
@@ -24,7 +23,7 @@ import io.quorate.ledger.values.KvOperation.DeleteValue;
 import io.quorate.ledger.values.KvOperation.PutValue;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
@@ -40,7 +39,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {
-    private static final ReadableState NOTHING = key -> Optional.empty();
+    private static final MerkleState NOTHING = MerkleState.empty();
 
     /** The state contains every kind of record, so the root changes if a format changes. */
     @Test
@@ -137,7 +136,7 @@ class LedgerTest {
         assertThat(execution.next()).isEqualTo(genesis.validators());
         assertThat(execution.results()).isEmpty();
         assertThat(execution.stateRoot())
-                .isEqualTo(StateTree.root(execution.changes().over(NOTHING)))
+                .isEqualTo(execution.changes().over(NOTHING).root())
                 .isNotEqualTo(Hash.ZERO);
         assertThat(LedgerTestChain.ledger(LedgerTerms.DEFAULT, genesis)
                         .genesis(LedgerTestChain.genesis(new BlockTime(1)))
@@ -150,7 +149,7 @@ class LedgerTest {
     void executionOnPendingChangesEqualsExecutionOnStoredChanges() {
         LedgerTestChain stored = LedgerTestChain.fresh();
         Chain ledger = LedgerTestChain.ledger(LedgerTerms.DEFAULT, LedgerTestChain.genesis(stored.time()));
-        ReadableState pending = stored.copyOfState();
+        MerkleState pending = stored.copyOfState();
         for (int block = 1; block <= 20; block++) {
             List<Transaction> transactions = List.of(
                     stored.transaction(ANNA, put("k" + block, "v"), new RegisterInstance("i" + block)),

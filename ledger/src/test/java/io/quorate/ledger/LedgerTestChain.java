@@ -5,19 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.chain.Chain;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
-import io.quorate.chain.state.StateTree;
+import io.quorate.chain.snapshot.DerivedEntries;
+import io.quorate.chain.state.Space;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.LedgerQueries.DecisionView;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
@@ -53,7 +56,7 @@ final class LedgerTestChain {
 
     private Chain ledger;
     private final Genesis genesis;
-    private final TreeMap<StateKey, byte[]> entries = new TreeMap<>();
+    private MemoryState entries = new MemoryState();
     private final List<Event> events = new ArrayList<>();
     private long height;
     private BlockTime time = new BlockTime(1_700_000_000_000L);
@@ -134,7 +137,9 @@ final class LedgerTestChain {
 
     /** Goes on as a restarted chain with the same validators, whose state is copied in parts of this size. */
     void restart(int part) {
-        ledger = RestartStateTest.restart(genesis, genesis.members(), entries, part);
+        SortedMap<StateKey, byte[]> restarted = entries();
+        ledger = RestartStateTest.restart(genesis, genesis.members(), restarted, part);
+        entries = MemoryState.of(restarted);
     }
 
     /** Sets the time of the next block. */
@@ -158,7 +163,7 @@ final class LedgerTestChain {
         root = execution.stateRoot();
         store(execution.changes());
         events.addAll(execution.events());
-        assertThat(StateTree.root(state())).isEqualTo(root);
+        assertThat(state().root()).isEqualTo(root);
         return execution.results();
     }
 
@@ -197,29 +202,33 @@ final class LedgerTestChain {
         return ledger;
     }
 
-    ReadableState state() {
-        return key -> Optional.ofNullable(entries.get(key));
+    MerkleState state() {
+        return entries;
     }
 
     /** A copy of the state that later blocks do not change. */
-    ReadableState copyOfState() {
-        TreeMap<StateKey, byte[]> copy = new TreeMap<>(entries);
-        return key -> Optional.ofNullable(copy.get(key));
+    MerkleState copyOfState() {
+        return entries.copy();
     }
 
     /** Number of entries, including derived ones. */
     int size() {
-        return entries.size();
+        return entries.entries().size();
     }
 
-    /** Number of transaction ids in the window. */
+    /** Number of ids that the transaction index must have: those that a restored node derives. */
     int known() {
-        return entries.subMap(StateKey.of(new byte[] {1}), StateKey.of(new byte[] {2}))
-                .size();
+        List<StateKey> derived = new ArrayList<>();
+        new DerivedEntries(entries, changes -> derived.addAll(changes.entries().keySet()))
+                .add(entries.entries().entrySet().stream()
+                        .filter(entry -> Space.WINDOW.isOf(entry.getKey()))
+                        .map(entry -> new StateEntry(entry.getKey(), entry.getValue()))
+                        .toList());
+        return derived.size();
     }
 
     SortedMap<StateKey, byte[]> entries() {
-        return entries;
+        return new TreeMap<>(entries.entries());
     }
 
     LedgerQueries queries() {
@@ -253,8 +262,6 @@ final class LedgerTestChain {
     }
 
     private void store(StateChanges changes) {
-        changes.entries()
-                .forEach((key, value) ->
-                        value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
+        entries.apply(changes);
     }
 }

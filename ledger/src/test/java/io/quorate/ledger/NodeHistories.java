@@ -3,12 +3,10 @@ package io.quorate.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.Chain;
-import io.quorate.chain.state.StateTree;
-import io.quorate.chain.state.TreePages;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Transaction;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -33,7 +30,7 @@ final class NodeHistories {
     private final Store restarted;
     private final Store both;
 
-    NodeHistories(Chain ledger, SortedMap<StateKey, byte[]> state, long seed) {
+    NodeHistories(Chain ledger, MemoryState state, long seed) {
         this.ledger = ledger;
         this.seed = seed;
         this.random = new Random(seed);
@@ -47,7 +44,8 @@ final class NodeHistories {
     Outcome execute(BlockContext context, List<Transaction> transactions) {
         for (Store node : List.of(restored, both)) {
             if (random.nextInt(8) == 0) {
-                node.startFrom(RestoredStateTest.restored(executed.entries, StateTree.root(executed)));
+                node.startFrom(MemoryState.of(
+                        RestoredStateTest.restored(new TreeMap<>(executed.state.entries()), executed.state.root())));
             }
         }
         for (Store node : List.of(restarted, both)) {
@@ -66,7 +64,7 @@ final class NodeHistories {
 
     /** What a restored leader proposes. */
     Execution propose(BlockContext context, List<Transaction> pending) {
-        return (Execution) ledger.propose(restored, context, pending);
+        return (Execution) ledger.propose(restored.state, context, pending);
     }
 
     /** All of an outcome except the changes, whose derived entries may differ. */
@@ -81,49 +79,34 @@ final class NodeHistories {
                 : List.of(outcome);
     }
 
-    /** Like a node's store, it logs the changes since its checkpoint without the pages of the tree. */
-    private final class Store implements ReadableState {
-        private final TreePages pages = new TreePages();
+    /** Like a node's store, it logs the changes since its checkpoint without the tree. */
+    private final class Store {
         private final Map<StateKey, Optional<byte[]>> log = new TreeMap<>();
-        private SortedMap<StateKey, byte[]> checkpoint;
-        private SortedMap<StateKey, byte[]> entries;
+        private MemoryState checkpoint;
+        private MemoryState state;
 
-        Store(SortedMap<StateKey, byte[]> state) {
-            startFrom(state);
+        Store(MemoryState first) {
+            startFrom(first);
         }
 
-        private void startFrom(SortedMap<StateKey, byte[]> state) {
-            checkpoint = new TreeMap<>(state);
-            entries = new TreeMap<>(state);
+        private void startFrom(MemoryState first) {
+            checkpoint = first.copy();
+            state = first.copy();
             log.clear();
         }
 
         void restart() {
-            entries = checkpoint;
-            apply(pages.complete(this, new StateChanges(log)));
-            startFrom(entries);
+            checkpoint.apply(StateChanges.of(checkpoint, log));
+            startFrom(checkpoint);
         }
 
         Outcome execute(BlockContext context, List<Transaction> transactions) {
-            Outcome outcome = ledger.execute(this, context, transactions);
+            Outcome outcome = ledger.execute(state, context, transactions);
             if (outcome instanceof Execution valid) {
-                apply(valid.changes());
+                state.apply(valid.changes());
+                valid.changes().forEach(log::put);
             }
             return outcome;
-        }
-
-        private void apply(StateChanges changes) {
-            changes.forEach((key, value) -> {
-                value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key));
-                if (!pages.contains(key)) {
-                    log.put(key, value);
-                }
-            });
-        }
-
-        @Override
-        public Optional<byte[]> get(StateKey key) {
-            return Optional.ofNullable(entries.get(key));
         }
     }
 }

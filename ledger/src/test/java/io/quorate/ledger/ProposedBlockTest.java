@@ -14,6 +14,8 @@ import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
+import io.quorate.protocol.port.MerkleState;
+import io.quorate.protocol.tree.Bucket;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;
@@ -57,9 +59,11 @@ class ProposedBlockTest {
     void aStackOverflowIsNoResultAndDoesNotStopTheNode() {
         Outcome outcome = new GuardedApplication(chain.ledger())
                 .execute(
-                        key -> {
-                            throw new StackOverflowError();
-                        },
+                        MerkleState.of(
+                                key -> {
+                                    throw new StackOverflowError();
+                                },
+                                Bucket.EMPTY),
                         next(),
                         List.of());
 

@@ -7,7 +7,6 @@ import io.quorate.chain.ChainQueries;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.snapshot.RestartState;
-import io.quorate.chain.state.StateTree;
 import io.quorate.chain.window.Absence;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -85,9 +84,9 @@ class RestartStateTest {
         assertThat(restarted.queries().summary()).isEqualTo(original.queries().summary());
         original.restart(1_000);
         restarted.restart(1);
-        assertThat(StateTree.root(restarted.state()))
+        assertThat(restarted.state().root())
                 .as("the size of the parts has no effect")
-                .isEqualTo(StateTree.root(original.state()));
+                .isEqualTo(original.state().root());
     }
 
     @Test

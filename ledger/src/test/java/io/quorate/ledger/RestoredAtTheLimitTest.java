@@ -13,6 +13,7 @@ import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.StateKey;
@@ -106,7 +107,7 @@ class RestoredAtTheLimitTest {
     }
 
     private Outcome on(SortedMap<StateKey, byte[]> state, List<Transaction> block) {
-        return chain.ledger().execute(key -> Optional.ofNullable(state.get(key)), chain.context(chain.time()), block);
+        return chain.ledger().execute(MemoryState.of(state), chain.context(chain.time()), block);
     }
 
     /** The largest number below {@code bound} that is valid, by bisection. */

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.state.StateAudit;
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.memory.MemorySortedState;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
@@ -42,12 +45,14 @@ class RestoredStateTest {
         for (int i = 0; i < proven.size(); i += 7) {
             derived.add(proven.subList(i, Math.min(i + 7, proven.size())));
         }
-        return state;
+        return state.tailMap(DerivedEntries.FIRST);
     }
 
     /** The pages of the tree and the proven entries, in the order of their keys. */
     private static List<StateEntry> provable(SortedMap<StateKey, byte[]> source) {
-        List<StateEntry> entries = entries(source.headMap(DerivedEntries.FIRST));
+        List<StateEntry> entries =
+                new ArrayList<>(new TreePages(new MemorySortedState(new TreeMap<>(source)), MemoryState.of(source))
+                        .entries(new byte[] {0}, new byte[] {1}, Integer.MAX_VALUE));
         entries.addAll(entries(source.tailMap(FIRST_PROVEN)));
         return entries;
     }

@@ -18,7 +18,6 @@ import io.quorate.chain.staking.StakingOperation.Join;
 import io.quorate.chain.staking.StakingOperation.RotateKey;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -28,11 +27,12 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -81,7 +81,7 @@ final class StakingChain {
 
     final Genesis genesis;
     private Chain ledger;
-    private final TreeMap<StateKey, byte[]> entries = new TreeMap<>();
+    private MemoryState entries = new MemoryState();
     private final TreeMap<Epoch, ValidatorSet> sets = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
     private Epoch epoch = new Epoch(1);
@@ -365,7 +365,7 @@ final class StakingChain {
             assertThat(execution.next()).isEqualTo(set());
         }
         root = execution.stateRoot();
-        assertThat(StateTree.root(state())).isEqualTo(root);
+        assertThat(state().root()).isEqualTo(root);
         for (TransactionResult result : execution.results()) {
             history = Sha256.hash(history.toBytes(), result.toBytes());
         }
@@ -392,23 +392,21 @@ final class StakingChain {
 
     /** Goes on as a restarted chain with the first validators of genesis. */
     void restartWithFirst(int count) {
-        ledger = RestartStateTest.restart(genesis, genesis.members().subList(0, count), entries, 7);
+        SortedMap<StateKey, byte[]> restarted = entries();
+        ledger = RestartStateTest.restart(genesis, genesis.members().subList(0, count), restarted, 7);
+        entries = MemoryState.of(restarted);
         epoch = new Epoch(1);
         sets.put(epoch, ValidatorSet.of(genesis.validators().validators().subList(0, count)));
     }
 
     private void store(Execution execution) {
-        execution
-                .changes()
-                .entries()
-                .forEach((key, value) ->
-                        value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
+        entries.apply(execution.changes());
     }
 
     // ---- state
 
-    ReadableState state() {
-        return key -> Optional.ofNullable(entries.get(key));
+    MerkleState state() {
+        return entries;
     }
 
     /** The state root after the last block. */
@@ -422,7 +420,7 @@ final class StakingChain {
     }
 
     int entryCount() {
-        return entries.size();
+        return entries.entries().size();
     }
 
     Chain ledger() {
@@ -477,6 +475,6 @@ final class StakingChain {
     }
 
     SortedMap<StateKey, byte[]> entries() {
-        return entries;
+        return new TreeMap<>(entries.entries());
     }
 }

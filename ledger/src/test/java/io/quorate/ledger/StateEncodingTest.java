@@ -3,7 +3,6 @@ package io.quorate.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.state.Space;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Electorate;
@@ -53,7 +52,7 @@ class StateEncodingTest {
 
     private static List<String> lines(SortedMap<StateKey, byte[]> state) {
         return state.entrySet().stream()
-                .filter(entry -> Space.isProven(entry.getKey()))
+                .filter(entry -> entry.getKey().isProven())
                 .map(entry ->
                         TableKeys.path(entry.getKey()).orElse(entry.getKey().toString()) + " "
                                 + HexFormat.of().formatHex(entry.getValue()))

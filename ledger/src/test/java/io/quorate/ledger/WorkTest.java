@@ -4,7 +4,6 @@ import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.state.Space;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.decisions.DecisionRules;
@@ -18,6 +17,7 @@ import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
@@ -56,9 +56,7 @@ class WorkTest {
         TreeSet<StateKey> read = new TreeSet<>();
         ReadableState state = chain.state();
         ReadableState counting = key -> {
-            if (!isTreePage(key)) {
-                read.add(key);
-            }
+            read.add(key);
             return state.get(key);
         };
         BlockContext context = new BlockContext(
@@ -69,17 +67,15 @@ class WorkTest {
                 new ValidatorIndex(0),
                 false);
         BlockTime expiry = chain.time().plus(LedgerTestChain.MINUTE);
-        Execution execution = (Execution)
-                chain.ledger().execute(counting, context, List.of(chain.transactionOf(ANNA, expiry, operations)));
-        List<StateKey> written = execution.changes().entries().keySet().stream()
-                .filter(key -> !isTreePage(key))
-                .toList();
-        int leaves = (int) written.stream().filter(Space::isProven).count();
-        return new Work(leaves, written.size() - leaves, read.size());
-    }
+        Execution execution = (Execution) chain.ledger()
+                .execute(
+                        MerkleState.of(counting, chain.state().readTree(tree -> tree)),
+                        context,
+                        List.of(chain.transactionOf(ANNA, expiry, operations)));
+        List<StateKey> written = execution.changes().entries().keySet().stream().toList();
 
-    private static boolean isTreePage(StateKey key) {
-        return key.toBytes()[0] == 0;
+        int leaves = (int) written.stream().filter(StateKey::isProven).count();
+        return new Work(leaves, written.size() - leaves, read.size());
     }
 
     @Test

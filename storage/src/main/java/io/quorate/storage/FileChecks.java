@@ -19,8 +19,8 @@ final class FileChecks {
     private static final List<String> WRITTEN =
             List.of("lock", "format.new", BasePath.JOURNAL_MARKER + ".new", BasePath.SEAL + ".new");
 
-    /** RocksDB never writes into such a file of an earlier process, and shares them with snapshots by hard links. */
-    private static final Pattern IMMUTABLE = Pattern.compile("[0-9]+\\.(sst|log)|OPTIONS-[0-9]+|ingested");
+    /** The store never writes into such a file of an earlier process, and shares them with snapshots by hard links. */
+    private static final Pattern IMMUTABLE = Pattern.compile("[0-9]+\\.(sst|log)|OPTIONS-[0-9]+|ingested|tree-.*");
 
     private FileChecks() {}
 

@@ -3,7 +3,6 @@ package io.quorate.storage;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;
-import io.quorate.protocol.port.BlockStore.Location;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
@@ -69,18 +68,6 @@ public final class Records {
     public static HeadMark headMark(byte[] bytes) {
         ByteBuffer in = exactly(bytes, 2 * Long.BYTES);
         return new HeadMark(new Height(in.getLong()), new Epoch(in.getLong()));
-    }
-
-    public static byte[] encode(Location location) {
-        return ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
-                .putLong(location.height().number())
-                .putInt(location.index())
-                .array();
-    }
-
-    public static Location location(byte[] bytes) {
-        ByteBuffer in = exactly(bytes, Long.BYTES + Integer.BYTES);
-        return new Location(new Height(in.getLong()), in.getInt());
     }
 
     public static byte[] encode(EpochStart start) {

@@ -9,8 +9,9 @@
  * <pre>
  *   BasePath --- lock, format, subdirectories
  *      |-- db/       RocksBlockStore   one write batch per block
- *      |                 '-- RecentState -> StateLayer   the newest state in memory, written in checkpoints
- *      '-- journal/  FileSigningJournal -> Segment (sectors) -> JournalDirectory (simulated in tests)
+ *      |                 |-- RecentState -> StateLayer   the newest state in memory, written in checkpoints
+ *      |                 '-- TreeStore                   the state tree, in mapped files
+ *      '-- journal/  FileSigningJournal -> Segment (sectors) -> FileDirectory (simulated in tests)
  * </pre>
  */
 @org.jspecify.annotations.NullMarked

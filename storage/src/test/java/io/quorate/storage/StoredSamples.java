@@ -4,9 +4,11 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
@@ -104,6 +106,10 @@ public final class StoredSamples {
     }
 
     public static Block block(Random random, Height height, BlockId parent, Epoch epoch) {
+        return block(random, height, parent, epoch, hash("state"));
+    }
+
+    private static Block block(Random random, Height height, BlockId parent, Epoch epoch, Hash root) {
         List<Transaction> transactions = new ArrayList<>();
         for (int count = random.nextInt(4); count > 0; count--) {
             transactions.add(transaction(random));
@@ -122,7 +128,7 @@ public final class StoredSamples {
                 Block.bodySize(transactions),
                 hash("transactions"),
                 hash("results"),
-                Hash.of(bytes(random, 32)),
+                root,
                 set.hash(),
                 set.hash());
         return Block.of(header, transactions);
@@ -175,6 +181,7 @@ public final class StoredSamples {
     /** Creates the commits of a chain from genesis on. The same seed gives the same chain. */
     public static final class Chain {
         private final Random random;
+        private final MemoryState state = new MemoryState();
         private Height height = Height.ZERO;
         private BlockId parent = Subject.NO_BLOCK;
         private Epoch epoch = Epoch.ZERO;
@@ -185,7 +192,18 @@ public final class StoredSamples {
 
         /** The next commit. It sets all keys of the state to the block's height, or deletes them all. */
         public Commit next() {
-            Block block = block(random, height, parent, epoch);
+            boolean delete = random.nextInt(10) == 0;
+            TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
+            for (int i = 0; i < KEYS; i++) {
+                byte[] value = height.toString().getBytes(StandardCharsets.UTF_8);
+                changes.put(key(i), delete ? Optional.empty() : Optional.of(value));
+            }
+            Block block = block(
+                    random,
+                    height,
+                    parent,
+                    epoch,
+                    StateChanges.of(state, changes).over(state).root());
             boolean last = height.number() % BLOCKS_IN_EPOCH == 0;
             if (last && height.number() > 0) {
                 epoch = epoch.next();
@@ -206,20 +224,17 @@ public final class StoredSamples {
                                 ? new TransactionResult.Ok(transaction.id(), List.of())
                                 : new TransactionResult.Failed(transaction.id(), 0, "kv", "no", new byte[] {1, 2, 3}));
             }
-            boolean delete = random.nextInt(10) == 0;
-            TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
-            for (int i = 0; i < KEYS; i++) {
-                byte[] value = height.toString().getBytes(StandardCharsets.UTF_8);
-                changes.put(key(i), delete ? Optional.empty() : Optional.of(value));
-            }
+            IndexedTransaction.write(
+                    height, block.transactions(), (key, value) -> changes.put(key, Optional.of(value)));
             Commit commit = new Commit(
                     block,
                     results,
-                    new StateChanges(changes),
+                    StateChanges.of(state, changes),
                     events(height),
                     random.nextBoolean() ? Optional.of(certificate(random)) : Optional.empty(),
                     next,
                     random.nextBoolean() ? List.of(certificate(random)) : List.of());
+            state.apply(commit.changes());
             parent = block.id();
             height = height.next();
             return commit;

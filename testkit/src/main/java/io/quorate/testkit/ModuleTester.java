@@ -15,13 +15,12 @@ import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Ledger;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Refusal;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
@@ -38,10 +37,8 @@ import io.quorate.simulator.module.Divergence;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -62,8 +59,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final SimulatedScheme scheme = new SimulatedScheme(0);
-    private final Map<StateKey, byte[]> entries = new HashMap<>();
-    private final ReadableState state = key -> Optional.ofNullable(entries.get(key));
+    private final MemoryState state = new MemoryState();
     private final ModuleSchema<?, C, R, Q> schema;
     private final Genesis genesis;
     private final Chain chain;
@@ -255,7 +251,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
         if (exceptions.containsKey("beginBlock")) {
             throw new AssertionError("beginBlock failed in block " + height, exceptions.get("beginBlock"));
         }
-        first.changes().forEach((key, value) -> entries.compute(key, (same, old) -> value.orElse(null)));
+        state.apply(first.changes());
         events = first.events();
         return first.results();
     }

@@ -105,7 +105,7 @@ public final class LedgerEntries implements EntryNames {
      * @throws IllegalArgumentException if no entry can have this kind and name
      */
     public Receipt.Entry claim(String kind, String name, StateSnapshot state) {
-        ChainQueries queries = new ChainQueries(state);
+
         List<Receipt.Entry> entries = new ArrayList<>();
         Deque<Reference> due = new ArrayDeque<>(List.of(new Reference(kind, name)));
         while (!due.isEmpty()) {
@@ -113,7 +113,7 @@ public final class LedgerEntries implements EntryNames {
             StateKey key = key(next.kind(), next.name())
                     .orElseThrow(() -> new IllegalArgumentException("too long or malformed"));
             Optional<byte[]> value = state.get(key);
-            entries.add(new Receipt.Entry(next.kind(), next.name(), value, queries.prove(key)));
+            entries.add(new Receipt.Entry(next.kind(), next.name(), value, state.prove(key)));
             value.ifPresent(bytes -> due.addAll(references(next, bytes)));
         }
         return entries.get(0).withParts(entries.subList(1, entries.size()));

@@ -9,7 +9,6 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.Chains;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -112,7 +111,7 @@ public final class StateBenchmark implements Runnable {
         Genesis genesis = Chains.load("local4");
         try (TemporaryDirectory directory = TemporaryDirectory.create();
                 BasePath base = BasePath.open(directory.path());
-                RocksBlockStore store = Stores.open(base, genesis, RocksLimits.DEFAULT)) {
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT)) {
             Chain chain = new Chain(genesis, store);
             for (long size : sizes) {
                 long measured = Math.min(size / 2, MAX_MEASURED);

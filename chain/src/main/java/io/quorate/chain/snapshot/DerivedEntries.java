@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Recreates the derived entries of a state, except the tree's pages, from the proven ones. The state's root does not
+ * Recreates the derived entries of a state from the proven ones. The state's root does not
  * cover derived entries, so a node must not take them from others. Give it each proven entry once, in the order of the
  * keys. Not thread-safe.
  *
- * <p>The entries equal the original ones, except that queries list the accounts with stake in the order of their keys.
- * No rule and no price depends on that.
+ * <p>The entries equal the original ones, except that queries list the accounts with stake in the order of their keys,
+ * and that transactions have no location. No rule and no price depends on that.
  */
 public final class DerivedEntries {
     /** The first key that this class recreates. */

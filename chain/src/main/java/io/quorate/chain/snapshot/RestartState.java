@@ -12,7 +12,6 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.StakingRules;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.Space;
-import io.quorate.chain.state.StateTree;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
@@ -45,7 +44,7 @@ public final class RestartState {
                 overlay.put(entry.key(), entry.value());
             }
         }
-        return withTree(overlay);
+        return new StateChanges(overlay.changes());
     }
 
     /**
@@ -64,7 +63,7 @@ public final class RestartState {
             }
         }
         StakingRules.seatValidators(overlay, genesis);
-        return withTree(overlay);
+        return new StateChanges(overlay.changes());
     }
 
     private static void enrol(Overlay state, Genesis.Member founder, boolean development) {
@@ -106,11 +105,6 @@ public final class RestartState {
             wanted.stream().filter(key -> !present.contains(key)).forEach(key -> registry.addKey(name, role, key));
         }
         registry.setAddresses(name, file.getAddressesList());
-    }
-
-    private static StateChanges withTree(Overlay overlay) {
-        StateTree.update(overlay);
-        return new StateChanges(overlay.changes());
     }
 
     /** There is no default, so that the author of a new space must decide. */

@@ -41,10 +41,9 @@ public final class Overlay implements ReadableState {
     public Optional<byte[]> get(StateKey key) {
         Optional<byte[]> change = changes.get(key);
         Optional<byte[]> value = change != null ? change : base.get(key);
-        if (Space.isMetered(key)) {
-            meter.charge(Price.READ);
-            meter.charge(Price.BYTE_READ, length(key, value));
-        }
+
+        meter.charge(Price.READ);
+        meter.charge(Price.BYTE_READ, length(key, value));
         return value;
     }
 
@@ -63,12 +62,11 @@ public final class Overlay implements ReadableState {
     }
 
     private void change(StateKey key, Optional<byte[]> value) {
-        if (Space.isMetered(key)) {
-            meter.charge(Price.WRITE);
-            meter.charge(Price.BYTE_WRITTEN, length(key, value));
-            if (Space.isProven(key) && !changes.containsKey(key)) {
-                meter.charge(Price.LEAF);
-            }
+
+        meter.charge(Price.WRITE);
+        meter.charge(Price.BYTE_WRITTEN, length(key, value));
+        if (key.isProven() && !changes.containsKey(key)) {
+            meter.charge(Price.LEAF);
         }
         changes.put(key, value);
     }

@@ -8,15 +8,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Four levels of the state tree in one entry: nodes 1 (the page's root) to 15, and below them 16 slots (nodes 16 to
- * 31). A slot is empty, a leaf, or the hash of a child page. Stored as
+ * Four levels of the state tree, as a snapshot carries them: nodes 1 (the page's root) to 15, and below them 16 slots (nodes 16 to
+ * 31). A slot is empty, a leaf, or the hash of a child page. Encoded as
  *
  * <pre>
  *   leaf slots (bits) 2 | child page slots (bits) 2 | (key hash 32, value hash 32 | page hash 32)* | node hash 32 *
  * </pre>
  *
- * <p>with the hashes of those nodes 1 to 15 that have at least two leaves below them. Storing these hashes limits
- * rehashing to the changed paths.
+ * <p>with the hashes of those nodes 1 to 15 that have at least two leaves below them.
  *
  * <p>Mutable and not thread-safe. Call {@link #rehash} after changes and before reading hashes.
  */
@@ -34,7 +33,6 @@ final class Page {
     private final byte[] preimage = new byte[1 + ENTRY_BYTES];
     private int leaves;
     private int branches;
-    private int changed;
 
     static Page fromBytes(byte[] bytes) {
         Page page = new Page();
@@ -67,7 +65,7 @@ final class Page {
             page.branches = bits(bytes, Short.BYTES);
             if ((page.leaves & page.branches) == 0 && page.size() == bytes.length) {
                 page = fromBytes(bytes);
-                page.changed = (1 << SLOTS) - 1;
+
                 page.rehash();
                 if (Arrays.equals(page.toBytes(), bytes) && !page.hasEmptyBranch()) {
                     return page;
@@ -142,15 +140,6 @@ final class Page {
         return Integer.bitCount(leaves | branches);
     }
 
-    boolean isEmpty() {
-        return (leaves | branches) == 0;
-    }
-
-    /** Whether nothing is under a node (1 to 31). */
-    boolean isEmpty(int node) {
-        return occupied(node) == 0;
-    }
-
     /** The only leaf under a node (1 to 31), if there is exactly one. */
     Optional<SparseMerkleProof.Leaf> singleLeaf(int node) {
         int mask = occupied(node);
@@ -162,16 +151,11 @@ final class Page {
                 hashAt(slots, slot * ENTRY_BYTES), hashAt(slots, slot * ENTRY_BYTES + Hash.SIZE)));
     }
 
-    boolean hasKey(int slot, byte[] keyHash) {
-        int offset = slot * ENTRY_BYTES;
-        return Arrays.equals(slots, offset, offset + Hash.SIZE, keyHash, 0, Hash.SIZE);
-    }
-
     /** Whether each leaf is in the slot that its path names. */
     boolean hasLeavesInPlace(int depth) {
         for (int slot = 0; slot < SLOTS; slot++) {
             if (isLeaf(slot)
-                    && StateTree.nibble(hashAt(slots, slot * ENTRY_BYTES).toBytes(), depth) != slot) {
+                    && TreePages.nibble(hashAt(slots, slot * ENTRY_BYTES).toBytes(), depth) != slot) {
                 return false;
             }
         }
@@ -191,29 +175,16 @@ final class Page {
         System.arraycopy(hash.toBytes(), 0, slots, slot * ENTRY_BYTES, Hash.SIZE);
     }
 
-    void clear(int slot) {
+    private void clear(int slot) {
         leaves &= ~(1 << slot);
         branches &= ~(1 << slot);
-        changed |= 1 << slot;
     }
 
-    /** Moves the leaf of a slot in the parent page to its slot in this page. */
-    void moveLeaf(Page parent, int slot, int depth) {
-        byte[] keyHash = hashAt(parent.slots, slot * ENTRY_BYTES).toBytes();
-        setLeaf(
-                StateTree.nibble(keyHash, depth),
-                keyHash,
-                hashAt(parent.slots, slot * ENTRY_BYTES + Hash.SIZE).toBytes());
-    }
-
-    /** Recomputes the hashes of the nodes above the changed slots, from the bottom up. */
+    /** Recomputes the hashes of the nodes, from the bottom up. */
     void rehash() {
         for (int node = SLOTS - 1; node >= ROOT; node--) {
-            if ((changed & slotMask(node)) != 0) {
-                hashNode(node);
-            }
+            hashNode(node);
         }
-        changed = 0;
     }
 
     Hash hash() {

@@ -1,5 +1,6 @@
 package io.quorate.chain.state;
 
+import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.StateKey;
 import java.nio.ByteBuffer;
 
@@ -9,10 +10,10 @@ import java.nio.ByteBuffer;
  * derived: the Merkle tree does not contain them.
  */
 public enum Space {
-    /** Derived: pages of the tree, by path. */
+    /** Only in snapshots: pages of the tree, by path. */
     TREE_PAGE(0x00),
-    /** Derived: ids of the transactions in the window. */
-    KNOWN_TRANSACTION(0x01),
+    /** Derived: see {@link IndexedTransaction}. */
+    KNOWN_TRANSACTION(IndexedTransaction.PREFIX),
     /** Derived: accounts with stake, in the order of their creation; in a restored state, of their keys. For queries only. */
     STAKE_ORDER(0x02),
     /** The index pages of modules' sorted tables, by {@code module/table/number}. */
@@ -53,8 +54,6 @@ public enum Space {
     /** Validators that colluded in an epoch, by its number. */
     COLLUDERS('Z');
 
-    private static final int FIRST_PROVEN = 0x20;
-
     private final byte prefix;
 
     Space(int prefix) {
@@ -89,15 +88,5 @@ public enum Space {
     /** Whether a key is in this space. */
     public boolean isOf(StateKey key) {
         return key.first() == prefix;
-    }
-
-    /** Whether access to an entry counts as work. Pages of the tree do not: each changed leaf has a fixed price instead. */
-    public static boolean isMetered(StateKey key) {
-        return !TREE_PAGE.isOf(key);
-    }
-
-    /** Whether an entry is a leaf of the Merkle tree. All other entries can be recomputed from the leaves. */
-    public static boolean isProven(StateKey key) {
-        return Byte.toUnsignedInt(key.first()) >= FIRST_PROVEN;
     }
 }

@@ -58,20 +58,20 @@ public final class StateAudit {
 
     /** Repairs the page in which this entry's leaf is disguised as a child page; false if there is none. */
     private static boolean repairLeaf(Overlay accepted, StateKey key, byte[] value) {
-        byte[] path = StateTree.pathOf(key);
+        byte[] path = TreePages.pathOf(key);
         byte[] valueHash = Sha256.hash(value).toBytes();
         Page alone = new Page();
         alone.setLeaf(0, path, valueHash);
         for (int depth = 0; depth <= MAX_DEPTH; depth++) {
-            Optional<Page> page = StateTree.page(accepted, path, depth);
-            int slot = StateTree.nibble(path, depth);
+            Optional<Page> page = TreePages.page(accepted, path, depth);
+            int slot = TreePages.nibble(path, depth);
             if (page.isEmpty()) {
                 return false;
             }
             if (page.get().isBranch(slot) && page.get().hash(Page.SLOTS + slot).equals(alone.hash())) {
                 page.get().setLeaf(slot, path, valueHash);
                 page.get().rehash();
-                accepted.put(StateTree.pageKey(path, depth), page.get().toBytes());
+                accepted.put(TreePages.pageKey(path, depth), page.get().toBytes());
                 return true;
             }
         }
@@ -89,7 +89,7 @@ public final class StateAudit {
      */
     public static int check(ReadableState accepted, Hash root, StateKey key, byte[] value) {
         boolean page = Space.TREE_PAGE.isOf(key);
-        if (!page && !Space.isProven(key)) {
+        if (!page && !key.isProven()) {
             throw new IllegalArgumentException("the entry " + key + " cannot be proven");
         }
         int children = page ? checkPage(accepted, root, key, value) : checkLeaf(accepted, key, value);
@@ -106,12 +106,12 @@ public final class StateAudit {
         require(
                 depth >= 0
                         && depth <= MAX_DEPTH
-                        && StateTree.pageKey(path, depth).equals(key),
+                        && TreePages.pageKey(path, depth).equals(key),
                 key);
         Optional<Hash> expected = Optional.of(root);
         if (depth > 0) {
-            int slot = StateTree.nibble(path, depth - 1);
-            Page parent = StateTree.page(accepted, path, depth - 1).orElseThrow(() -> new PageMissingException(key));
+            int slot = TreePages.nibble(path, depth - 1);
+            Page parent = TreePages.page(accepted, path, depth - 1).orElseThrow(() -> new PageMissingException(key));
             expected = parent.isBranch(slot) ? Optional.of(parent.hash(Page.SLOTS + slot)) : Optional.empty();
         }
         Page page = Page.fromUntrustedBytes(value);
@@ -124,11 +124,11 @@ public final class StateAudit {
     }
 
     private static int checkLeaf(ReadableState accepted, StateKey key, byte[] value) {
-        byte[] path = StateTree.pathOf(key);
+        byte[] path = TreePages.pathOf(key);
         SparseMerkleProof.Leaf leaf = new SparseMerkleProof.Leaf(Hash.of(path), Sha256.hash(value));
         for (int depth = 0; depth <= MAX_DEPTH; depth++) {
-            Page page = StateTree.page(accepted, path, depth).orElseThrow(() -> new PageMissingException(key));
-            int slot = StateTree.nibble(path, depth);
+            Page page = TreePages.page(accepted, path, depth).orElseThrow(() -> new PageMissingException(key));
+            int slot = TreePages.nibble(path, depth);
             if (!page.isBranch(slot)) {
                 require(page.singleLeaf(Page.SLOTS + slot).equals(Optional.of(leaf)), key);
                 return 0;

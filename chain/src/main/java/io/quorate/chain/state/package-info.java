@@ -4,13 +4,13 @@
  * <p>The first byte of a key tells whether the entry is derived or proven (see {@link io.quorate.chain.state.Space}):
  *
  * <pre>
- *   0x00 .. 0x1f   derived: tree pages and indexes; recomputable from the proven entries, not covered by the root
+ *   0x00 .. 0x1f   derived: indexes; recomputable from the proven entries, not covered by the root
  *   0x20 .. 0xff   proven: a leaf of the sparse Merkle tree for each entry
  * </pre>
  *
  * <p>This package has no mutable storage: it reads through {@code ReadableState} and returns changes in an {@link
  * io.quorate.chain.state.Overlay}. The root depends only on the set of proven entries, not on the order or the batches
- * of the changes. May depend on {@code work}, protocol's port and types, and crypto.
+ * of the changes. May depend on {@code work}, protocol's port, tree and types, and crypto.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.chain.state;

@@ -6,29 +6,33 @@ import io.quorate.chain.state.RecordWriter;
 import io.quorate.chain.state.Space;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleSet;
+import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Remembers the ids of executed transactions until they expire, so that none is executed twice. See ledger.md,
  * Transactions.
  *
- * <p>An id is kept at least until a block after its expiry. Ids are removed in order and a bounded number per block, so
- * some are kept longer. This changes no outcome, because expired transactions are refused anyway. The leaf with the ids
- * is kept until its period is dropped.
+ * <p>The state root covers the ids of each block as one leaf, which is kept until its period is dropped. Look-ups use the
+ * {@linkplain IndexedTransaction index}. Nodes differ in which expired ids it has. This changes no outcome, because expired
+ * transactions are refused anyway.
  */
 public final class TransactionWindow {
     /** Maximum time between a block and the expiry of its transactions. */
     public static final Duration MAX_AHEAD = Duration.ofHours(1);
 
     /**
-     * Number of ids that every block removes, rounded up to whole leaves. A block with transactions removes twice as
+     * Number of expired ids that every block retires, rounded up to whole leaves. A block with transactions retires twice as
      * many more, so that a backlog shrinks.
      */
     static final int PRUNED_IDS_PER_BLOCK = 4096;
@@ -37,12 +41,18 @@ public final class TransactionWindow {
     static final int MAX_DROPPED_LEAVES = 16;
 
     private static final StateKey BOUNDS = Space.WINDOW_BOUNDS.key();
-    private static final byte[] KNOWN = {1};
 
     private TransactionWindow() {}
 
+    /** Whether a transaction was executed. If it has expired, the answer may be false although it was. */
     public static boolean contains(ReadableState state, TransactionId id) {
-        return state.get(knownKey(id)).isPresent();
+        try {
+            return state.get(IndexedTransaction.key(id)).isPresent();
+        } catch (StorageException e) {
+            // Most of the index is history, whose damage must not stop the node. The store reports it.
+            Bounds bounds = Bounds.of(state);
+            return lists(state, id, bounds.known, bounds.next);
+        }
     }
 
     /** Whether the state still lists every executed transaction that has this expiry. */
@@ -51,12 +61,16 @@ public final class TransactionWindow {
     }
 
     /**
-     * Whether the state lists a transaction that {@link #contains} no longer finds. Reads the ids of up to an hour, the
+     * Whether the state lists a transaction that {@link #contains} may no longer find. Reads the ids of up to an hour, the
      * newest first, which takes seconds on a busy chain.
      */
     public static boolean listsExpired(ReadableState state, TransactionId id) {
         Bounds bounds = Bounds.of(state);
-        for (long number = bounds.known - 1; number >= bounds.first; number--) {
+        return lists(state, id, bounds.first, bounds.known);
+    }
+
+    private static boolean lists(ReadableState state, TransactionId id, long from, long to) {
+        for (long number = to - 1; number >= from; number--) {
             RecordReader leaf = leaf(state, number);
             leaf.number();
             while (leaf.remaining() > 0) {
@@ -68,14 +82,14 @@ public final class TransactionWindow {
         return false;
     }
 
-    /** Removes expired ids and adds the transactions of a block. */
-    public static void advance(Overlay overlay, BlockTime time, List<Transaction> transactions) {
+    /** Retires expired leaves and adds the transactions of a block. */
+    public static void advance(Overlay overlay, Height height, BlockTime time, List<Transaction> transactions) {
         Bounds before = Bounds.of(overlay);
-        long known = pruneExpired(overlay, before, time, transactions.size());
+        long known = retireExpired(overlay, before, time, transactions.size());
         long next = before.next;
         if (!transactions.isEmpty()) {
             overlay.put(leafKey(next++), leaf(transactions));
-            transactions.forEach(transaction -> overlay.put(knownKey(transaction.id()), KNOWN));
+            IndexedTransaction.write(height, transactions, overlay::put);
         }
         Periods periods = Periods.of(overlay);
         int open = Math.addExact(before.open, transactions.size());
@@ -96,9 +110,9 @@ public final class TransactionWindow {
     public static void restore(Overlay overlay, StateKey key, byte[] value) {
         if (key.compareTo(leafKey(Bounds.of(overlay).known)) >= 0) {
             RecordReader leaf = new RecordReader(value);
-            leaf.number();
+            byte[] entry = new IndexedTransaction(new BlockTime(leaf.number()), Optional.empty()).toBytes();
             while (leaf.remaining() > 0) {
-                overlay.put(knownKey(new TransactionId(leaf.hash())), KNOWN);
+                overlay.put(IndexedTransaction.key(new TransactionId(leaf.hash())), entry);
             }
         }
     }
@@ -116,8 +130,8 @@ public final class TransactionWindow {
         return ids;
     }
 
-    /** Removes the ids of expired leaves, up to the budget. Returns the first leaf whose ids are still known. */
-    private static long pruneExpired(Overlay overlay, Bounds bounds, BlockTime time, int transactions) {
+    /** Skips expired leaves, up to the budget. Returns the first leaf whose ids the index must have. */
+    private static long retireExpired(Overlay overlay, Bounds bounds, BlockTime time, int transactions) {
         int budget = Math.addExact(PRUNED_IDS_PER_BLOCK, Math.multiplyExact(2, transactions));
         long known = bounds.known;
         for (int pruned = 0; known < bounds.next && pruned < budget; known++) {
@@ -125,10 +139,7 @@ public final class TransactionWindow {
             if (new BlockTime(leaf.number()).compareTo(time) >= 0) {
                 break;
             }
-            while (leaf.remaining() > 0) {
-                overlay.delete(knownKey(new TransactionId(leaf.hash())));
-                pruned++;
-            }
+            pruned += leaf.remaining() / Hash.SIZE;
         }
         return known;
     }
@@ -160,15 +171,11 @@ public final class TransactionWindow {
         return Space.WINDOW.numbered(number);
     }
 
-    private static StateKey knownKey(TransactionId id) {
-        return Space.KNOWN_TRANSACTION.key(id.hash().toBytes());
-    }
-
     /**
      * The bounds of the window.
      *
      * @param first the first leaf that still exists
-     * @param known the first leaf whose ids are still known
+     * @param known the first leaf whose ids the index must have
      * @param next the number of the next new leaf
      * @param open number of ids in the open period
      */

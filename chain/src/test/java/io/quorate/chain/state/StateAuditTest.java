@@ -17,7 +17,7 @@ class StateAuditTest {
         page.setBranch(0, Sha256.hash(new byte[1]));
         page.rehash();
         Hash root = page.hash();
-        StateKey key = StateTree.pageKey(new byte[Hash.SIZE], 0);
+        StateKey key = TreePages.pageKey(new byte[Hash.SIZE], 0);
         assertThat(StateAudit.check(none -> Optional.empty(), root, key, page.toBytes()))
                 .isZero();
 

@@ -8,7 +8,6 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.StoreCheck;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;
@@ -37,7 +36,7 @@ final class DiskCheck {
         Genesis genesis = chain.genesis();
         SignatureScheme votes = Chains.votes(genesis);
         try (BasePath base = BasePath.openReadOnly(BasePathOption.existing(path));
-                RocksBlockStore store = Stores.openReadOnly(base, genesis, RocksLimits.SMALL)) {
+                RocksBlockStore store = RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL)) {
             trusted.ifPresent(pin -> TrustedOption.requireIn(store, path, pin));
             DiskCheck check = new DiskCheck(terminal);
             StoreCheck.Report report = StoreCheck.run(store, chain, votes, trusted, check::show);

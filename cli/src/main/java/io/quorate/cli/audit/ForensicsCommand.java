@@ -16,7 +16,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.evidence.Forensics;
 import io.quorate.protocol.evidence.Forensics.Finding;
@@ -195,7 +194,7 @@ public final class ForensicsCommand implements Callable<Integer> {
     private static RocksBlockStore open(Path path, Genesis genesis, Deque<AutoCloseable> open) {
         BasePath base = BasePath.openReadOnly(path);
         open.push(base);
-        RocksBlockStore store = Stores.openReadOnly(base, genesis, RocksLimits.DEFAULT);
+        RocksBlockStore store = RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.DEFAULT);
         open.push(store);
         return store;
     }

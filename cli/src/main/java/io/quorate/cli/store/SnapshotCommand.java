@@ -9,7 +9,6 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.SnapshotFile;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.SnapshotVerifier;
@@ -100,7 +99,7 @@ public record SnapshotCommand(Terminal terminal) {
             throw OperatorException.failure("cannot write " + file + ": it already exists");
         }
         try (BasePath source = height.map(number -> open(path, number)).orElseGet(() -> newest(path));
-                RocksBlockStore store = Stores.openReadOnly(source, genesis, RocksLimits.SMALL)) {
+                RocksBlockStore store = RocksBlockStore.openReadOnly(source, genesis.chain(), RocksLimits.SMALL)) {
             trusted.pin().ifPresent(pin -> TrustedOption.requireIn(store, source.root(), pin));
             BlockHeader header =
                     FileErrors.explain("cannot write " + file, () -> write(store, genesis, trusted.pin(), file));

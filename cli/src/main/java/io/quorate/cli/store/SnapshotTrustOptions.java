@@ -3,7 +3,6 @@ package io.quorate.cli.store;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.sync.SnapshotVerifier;
@@ -36,7 +35,7 @@ final class SnapshotTrustOptions {
 
     private Optional<BlockStore.Head> head(Path path, Genesis genesis) {
         try (BasePath base = BasePath.openReadOnly(path);
-                RocksBlockStore store = Stores.openReadOnly(base, genesis, RocksLimits.SMALL)) {
+                RocksBlockStore store = RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL)) {
             Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
             trusted.pin()
                     .filter(pin -> !pin.height().isAfter(head))

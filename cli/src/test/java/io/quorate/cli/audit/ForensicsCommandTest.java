@@ -12,7 +12,6 @@ import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.StateTree;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.crypto.hash.Hash;
@@ -24,11 +23,11 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.StoreServer;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -137,10 +136,14 @@ class ForensicsCommandTest {
         EpochStart start = new EpochStart(
                 new Epoch(1), genesis.id(), Height.ZERO, new BlockTime(0), Hash.ZERO, GENESIS.validators());
         try (BasePath base = BasePath.open(path);
-                RocksBlockStore store = Stores.open(base, GENESIS, RocksLimits.DEFAULT)) {
+                RocksBlockStore store = RocksBlockStore.open(base, GENESIS.chain(), RocksLimits.DEFAULT)) {
             store.commit(commit(genesis, StateChanges.NONE, Optional.of(start), List.of()));
             Block block = block(
-                    new Height(1), genesis.id(), millis, transactions, StateTree.root(changes.over(store.state())));
+                    new Height(1),
+                    genesis.id(),
+                    millis,
+                    transactions,
+                    changes.over(store.state()).root());
             store.commit(commit(block, changes, Optional.empty(), List.of(held)));
             store.sync();
         }
@@ -205,13 +208,13 @@ class ForensicsCommandTest {
                         new Height(1),
                         new BlockTime(1),
                         transaction.id()));
-        StateTree.update(state);
+
         Path path = Path.of(node(
                 "alice",
                 1,
                 certificate(finalize(1), DevelopmentKeys.ALICE, DevelopmentKeys.CHARLIE),
                 List.of(transaction),
-                new StateChanges(state.changes())));
+                StateChanges.of(MerkleState.empty(), state.changes())));
 
         CommandResult ofDisk = CommandResult.of("forensics", "--chain", "local", path.toString());
         assertThat(ofDisk.out()).contains("Misbehaviour: bob (key ").doesNotContain("No conflicting votes");
@@ -264,7 +267,7 @@ class ForensicsCommandTest {
     }
 
     private StoreServer serve(Path basePath, BasePath base) {
-        RocksBlockStore store = Stores.open(base, GENESIS, RocksLimits.DEFAULT);
+        RocksBlockStore store = RocksBlockStore.open(base, GENESIS.chain(), RocksLimits.DEFAULT);
         opened.add(store);
         return StoreServer.of(basePath.resolve("server"), GENESIS, store);
     }

@@ -24,7 +24,6 @@ import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.core.SeenTransactions;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.memory.MemoryDisk;
@@ -76,7 +75,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
         this.chain = loaded.create(Chains.votes(genesis), new ModuleErrorLog(System::nanoTime));
         this.resources = resources;
         BasePath base = resources.add(BasePath.openReadOnly(basePath));
-        this.store = resources.add(Stores.openReadOnly(base, genesis, RocksLimits.DEFAULT));
+        this.store = resources.add(RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.DEFAULT));
         this.snapshot = replica(genesis, chain, store).snapshot();
         this.finalityWaiters = new FinalityWaiters(store, Runnable::run);
         this.names =

@@ -6,7 +6,6 @@ import io.quorate.node.log.PeerLog;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.BlockHeader;
@@ -47,8 +46,8 @@ final class StoreOpener implements AutoCloseable {
     }
 
     private Optional<RocksBlockStore> read() {
-        return Stores.findReadOnly(
-                base, genesis, RocksLimits.within(config.memory().store()));
+        return RocksBlockStore.findReadOnly(
+                base, genesis.chain(), RocksLimits.within(config.memory().store()));
     }
 
     void check() {
@@ -95,7 +94,17 @@ final class StoreOpener implements AutoCloseable {
         }
         Optional<RocksBlockStore> checked = stored;
         stored = Optional.empty();
-        return Stores.open(base, genesis, RocksLimits.within(config.memory().store()), checked);
+        checked.flatMap(RocksBlockStore::treeDamage).ifPresent(StoreOpener::logRebuild);
+        RocksBlockStore store = RocksBlockStore.open(
+                base, genesis.chain(), RocksLimits.within(config.memory().store()), checked);
+        store.onTreeRebuild(StoreOpener::logRebuild);
+        return store;
+    }
+
+    private static void logRebuild(String damage) {
+        LOG.warn(
+                "the state tree is damaged ({}): rebuilding it from the stored values. The node executes no blocks meanwhile; check the disk",
+                damage);
     }
 
     private boolean fetches(Height head) {

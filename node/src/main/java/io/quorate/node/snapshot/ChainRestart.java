@@ -7,7 +7,6 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.snapshot.RestartState;
-import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.OperatorException;
@@ -51,7 +50,7 @@ public final class ChainRestart implements AutoCloseable {
         this.old = old;
         this.scratch = scratch;
         this.oldBase = oldBase;
-        this.oldStore = Stores.open(oldBase, old, RocksLimits.SMALL);
+        this.oldStore = RocksBlockStore.open(oldBase, old.chain(), RocksLimits.SMALL);
     }
 
     /**
@@ -200,7 +199,7 @@ public final class ChainRestart implements AutoCloseable {
                 OperatorException.check(
                         "the new genesis: ", () -> RestartState.seatValidators(restorer.state(), genesis)),
                 NO_PROGRESS);
-        return StateTree.root(restorer.state());
+        return restorer.buildTree();
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
+import io.quorate.chain.state.TreePages;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -107,7 +108,10 @@ public final class SnapshotFile {
         long count = 0;
         byte[] from = range.from();
         while (true) {
-            Part part = Part.read(view, new Request(view.height(), from, range.to()), SnapshotContent.PART_BYTES);
+            Part part = Part.read(
+                    new TreePages(view, view),
+                    new Request(view.height(), from, range.to()),
+                    SnapshotContent.PART_BYTES);
             write(out, part);
             count += part.entries().size();
             if (part.last()) {

@@ -2,6 +2,7 @@ package io.quorate.node.snapshot;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.limits.Capacity;
@@ -146,8 +147,8 @@ public final class SnapshotService implements AutoCloseable {
         }
         SnapshotPolicy policy = new SnapshotPolicy(store, config.genesis(), interval, SNAPSHOT_SPACING);
         Runnable take = () -> policy.take()
-                .ifPresent(head ->
-                        store.snapshotOnDisk(view -> thread.execute(() -> serving(() -> server.add(head, view)))));
+                .ifPresent(head -> store.snapshotOnDisk(view ->
+                        thread.execute(() -> serving(() -> server.add(head, new TreePages(view, view))))));
         take.run();
         store.onCommit(commit -> take.run());
     }

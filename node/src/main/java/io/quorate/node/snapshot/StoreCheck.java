@@ -2,13 +2,11 @@ package io.quorate.node.snapshot;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
-import io.quorate.chain.state.StateAudit;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.SnapshotContent;
-import io.quorate.protocol.codec.SnapshotContent.Part;
-import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Verdict;
@@ -16,12 +14,12 @@ import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.StateEntry;
-import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
 import io.quorate.protocol.sync.SnapshotProver;
 import io.quorate.protocol.sync.SnapshotVerifier;
+import io.quorate.protocol.tree.StateTree;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
@@ -35,6 +33,7 @@ import io.quorate.storage.state.StateView;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -230,54 +229,26 @@ public final class StoreCheck {
                 .map(Outcome.Refused::reason);
     }
 
+    /** The tree must have the root, each entry must be one of its leaves, and there must be no other leaves. */
     private long entries(Block head) throws InconsistencyException {
-        long count = 0;
-        long missing = StateAudit.MISSING_AT_START;
+        Hash root = head.header().stateRoot();
+        AtomicLong count = new AtomicLong();
         try (StateView view = store.snapshot()) {
-            for (int level = 0; level < ChainSnapshots.LEVELS; level++) {
-                long[] found = check(view, head, ChainSnapshots.level(level), count);
-                if (found[0] == 0) {
-                    break;
+            long leaves = view.readTree(StateTree::verify);
+            ChainSnapshots.forProven(view, batch -> {
+                for (StateEntry entry : batch) {
+                    if (!view.prove(entry.key()).includes(root, entry.key().toBytes(), entry.value())) {
+                        throw new IllegalArgumentException("the entry " + entry.key() + " is not in the state");
+                    }
                 }
-                count += found[0];
-                missing += found[1];
+                progress.accept(new Progress("entries of the state", count.addAndGet(batch.size()), Optional.empty()));
+            });
+            if (leaves != count.get() || !view.root().equals(root)) {
+                throw new InconsistencyException("the state after " + head + " lacks entries");
             }
-            long[] found = check(view, head, ChainSnapshots.PROVEN, count);
-            count += found[0];
-            missing += found[1];
-        }
-        if (missing != 0) {
-            throw new InconsistencyException("the state after " + head + " lacks entries");
-        }
-        return count;
-    }
-
-    /** Checks the entries of a range; returns their number, and the change of the number of missing ones. */
-    private long[] check(StateView view, Block head, StateRange range, long before) throws InconsistencyException {
-        long count = 0;
-        long missing = 0;
-        byte[] from = range.from();
-        while (true) {
-            Part part = Part.read(view, new Request(view.height(), from, range.to()), SnapshotContent.PART_BYTES);
-            for (StateEntry entry : part.entries()) {
-                try {
-                    // The entry itself is hidden, so that it counts as new.
-                    missing += StateAudit.check(
-                            key -> key.equals(entry.key()) ? Optional.empty() : view.get(key),
-                            head.header().stateRoot(),
-                            entry.key(),
-                            entry.value());
-                } catch (IllegalArgumentException e) {
-                    throw new InconsistencyException(
-                            "the state differs from the root in " + head + ": " + e.getMessage());
-                }
-                count++;
-            }
-            progress.accept(new Progress("entries of the state", before + count, Optional.empty()));
-            if (part.last()) {
-                return new long[] {count, missing};
-            }
-            from = part.next();
+            return leaves;
+        } catch (IllegalArgumentException e) {
+            throw new InconsistencyException("the state differs from the root in " + head + ": " + e.getMessage());
         }
     }
 }

@@ -10,7 +10,6 @@ import io.quorate.ledger.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.node.p2p.TestPeer.Event;
 import io.quorate.node.p2p.connection.MessageCodec;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.EpochSets;
@@ -140,6 +139,6 @@ class LongCertificateTest {
     }
 
     private RocksBlockStore store(BasePath base) {
-        return Stores.open(base, genesis, RocksLimits.SMALL);
+        return RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL);
     }
 }

@@ -28,6 +28,7 @@ import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.transport.Clocks;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
@@ -36,12 +37,12 @@ import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -86,6 +87,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A node without consensus. Its chain grows by {@link #seal}, and the test decides the outcome of each transaction. */
@@ -106,7 +108,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private final List<List<TransactionResult>> resultsByHeight = new ArrayList<>();
     private final List<List<Event>> events = new ArrayList<>();
     private final Map<Long, Certificate> finalizations = new TreeMap<>();
-    private final Map<StateKey, byte[]> state = new TreeMap<>();
+    private final MemoryState state = new MemoryState();
     private final Map<TransactionId, CompletableFuture<FinalTransaction>> waiting = new TreeMap<>();
     private final List<Transaction> submitted = new ArrayList<>();
     private final List<List<Transaction>> batches = new ArrayList<>();
@@ -687,21 +689,31 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public synchronized StateSnapshot snapshot() {
-        return StateSnapshot.of(new Height(chain.size() - 1L), new TreeMap<>(state));
+        return state.snapshot(new Height(chain.size() - 1L));
     }
 
     @Override
-    public ReadableState state() {
-        return key -> {
-            synchronized (this) {
-                return Optional.ofNullable(state.get(key));
+    public MerkleState state() {
+        return new MerkleState() {
+            @Override
+            public Optional<byte[]> get(StateKey key) {
+                synchronized (FakeNode.this) {
+                    return state.get(key);
+                }
+            }
+
+            @Override
+            public <T> T readTree(Function<TreeNode, T> reader) {
+                synchronized (FakeNode.this) {
+                    return state.readTree(reader);
+                }
             }
         };
     }
 
     /** From now on, a real ledger executes each transaction in its own block. */
     void execute(Chain ledger) {
-        apply(ledger.genesis(genesis()).changes());
+        state.apply(ledger.genesis(genesis()).changes());
         behave(transaction -> {
             BlockContext context = new BlockContext(
                     consensus().head().height().next(),
@@ -715,15 +727,9 @@ public final class FakeNode implements NodeService, BlockStore {
                 return new Fate.Refused(invalid.refusal());
             }
             Execution done = (Execution) outcome;
-            apply(done.changes());
+            state.apply(done.changes());
             return new Fate.Sealed(done.results().get(0), done.events());
         });
-    }
-
-    private synchronized void apply(StateChanges changes) {
-        changes.entries()
-                .forEach(
-                        (key, value) -> value.ifPresentOrElse(bytes -> state.put(key, bytes), () -> state.remove(key)));
     }
 
     @Override

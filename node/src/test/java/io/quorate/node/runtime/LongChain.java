@@ -8,7 +8,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
@@ -47,7 +46,7 @@ final class LongChain {
         Chain ledger = Ledger.chain(genesis, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
         long now = System.currentTimeMillis();
         try (BasePath base = BasePath.open(basePath);
-                RocksBlockStore store = Stores.open(base, genesis, RocksLimits.DEFAULT)) {
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT)) {
             store.commit(GenesisBlock.of(genesis, ledger));
             for (int left = blocks - 1; left >= 0; left--) {
                 store.commit(next(store, genesis, ledger, new BlockTime(now - 20L * left), left == 0));

@@ -10,7 +10,6 @@ import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.sync.Retention;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -57,8 +56,7 @@ class ScheduledMaintenanceTest {
         NodeConfig.Storage settings = new NodeConfig.Storage(
                 directory, false, Optional.of(KEPT), BLOCKS - 10, NodeConfig.Sync.BLOCKS, false, Optional.empty());
         try (BasePath base = BasePath.open(directory);
-                RocksBlockStore store =
-                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL);
                 Maintenance maintenance = new Maintenance(
                         store,
                         new Snapshots(base, store, genesis.chain()),
@@ -93,14 +91,12 @@ class ScheduledMaintenanceTest {
         NodeConfig.Storage settings = new NodeConfig.Storage(
                 directory, false, Optional.of(1), 2 * BLOCKS, NodeConfig.Sync.BLOCKS, false, Optional.empty());
         try (BasePath base = BasePath.open(directory);
-                RocksBlockStore store =
-                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE)) {
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
             fill(store);
         }
         try (LogCapture log = new LogCapture("quorate.storage");
                 BasePath base = BasePath.open(directory);
-                RocksBlockStore store =
-                        RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
+                RocksBlockStore store = RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL);
                 Maintenance maintenance = new Maintenance(
                         store,
                         new Snapshots(base, store, genesis.chain()),

@@ -11,7 +11,6 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.daemon.Daemon;
 import io.quorate.node.snapshot.SnapshotFile;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -282,7 +281,7 @@ class SnapshotSyncTest {
 
     private static BlockHeader export(Path basePath, Genesis genesis, Path file) throws IOException {
         try (BasePath base = BasePath.open(basePath);
-                RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
             return SnapshotFile.write(store, genesis, Optional.empty(), file);
         }
     }

@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.Space;
-import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.Chains;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.tree.StateTree;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -29,6 +28,7 @@ import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StoreRestorer;
 import io.quorate.storage.state.StateView;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,17 +43,21 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store writes the ledger's state late, and its tree only at checkpoints. No crash may show that. */
 class StateRecoveryTest {
     private static final int KEYS = 2_000;
     private static final int SECTOR = 512;
+    private static final String FIRST_TREE = "db/tree-000000001";
 
     /** Number of lengths at which a file may be cut. */
     private static final int CUTS = 64;
@@ -106,12 +110,13 @@ class StateRecoveryTest {
             assertThat(differences(store)).isEmpty();
             for (int number = 0; number < KEYS; number++) {
                 StateKey key = Space.TABLE.numbered(number);
-                assertThat(StateTree.prove(store.state(), key)).isEqualTo(StateTree.prove(neverCrashed.state(), key));
+                assertThat(store.state().prove(key))
+                        .isEqualTo(neverCrashed.state().prove(key));
             }
         }
     }
 
-    /** A start makes the tree in parts of 512 KiB. These blocks leave about 3 MB of values. */
+    /** A start reads the log in parts of 512 KiB. These blocks leave about 3 MB of values. */
     @Test
     void aStoreRecoversFromALogThatIsLongerThanOnePart() throws IOException {
         String table;
@@ -130,7 +135,8 @@ class StateRecoveryTest {
 
     /**
      * Undoes the writes of a checkpoint one by one, the last first, and starts a store from what is left each time. The
-     * database writes its log of commits, the table, the table under its final name, its list of tables, and the cut.
+     * database writes its log of commits, the table, the table under its final name, its list of tables, the tree's
+     * file, and the cut.
      */
     @Test
     @Tag("full")
@@ -151,9 +157,13 @@ class StateRecoveryTest {
         String tables = new String(file(files, "CURRENT"), StandardCharsets.US_ASCII).strip();
         files.remove("LOG"); // RocksDB's messages for people
         assertThat(files.keySet().stream().filter(name -> !Arrays.equals(files.get(name), before.get(name))))
-                .containsExactlyInAnyOrder(log, table, tables);
+                .containsExactlyInAnyOrder(log, table, tables, "tree-000000002");
 
         assertRecoversFromCuts(files, log, file(before, log).length, 7, 7);
+        files.put("tree-000000001", file(before, "tree-000000001"));
+        assertRecovers(files, "the old tree is not deleted", 7, 7);
+        files.put("tree-unfinished", files.remove("tree-000000002"));
+        assertRecoversFromCuts(files, "tree-unfinished", 0, 7, 7);
         files.put("ingested", file(files, table));
         assertRecoversFromCuts(files, tables, file(before, tables).length, 7, 7);
         files.remove(table);
@@ -206,6 +216,7 @@ class StateRecoveryTest {
             Files.write(directory.resolve("db").resolve(name), file(files, name));
         }
         try (BasePath base = BasePath.open(directory)) {
+            assertThat(treeDamage(base)).as(crash).isEmpty();
             try (RocksBlockStore store = open(base)) {
                 assertThat(height(store)).as(crash).isBetween(lowest, highest);
                 grow(store, (int) (highest + 2 - height(store)));
@@ -218,14 +229,15 @@ class StateRecoveryTest {
         }
     }
 
-    /** The keys at which a store differs from the one that never crashed: of any value, or of a page of the right tree. */
+    /** The keys at which a store differs from the one that never crashed, in value or proof. */
     private List<StateKey> differences(BlockStore store) {
         return Stream.concat(
                         neverCrashed.keys().stream(), LongStream.range(0, KEYS).mapToObj(Space.TABLE::numbered))
                 .filter(key -> !store.state()
-                        .get(key)
-                        .map(Bytes::of)
-                        .equals(neverCrashed.state().get(key).map(Bytes::of)))
+                                .get(key)
+                                .map(Bytes::of)
+                                .equals(neverCrashed.state().get(key).map(Bytes::of))
+                        || !store.state().prove(key).equals(neverCrashed.state().prove(key)))
                 .toList();
     }
 
@@ -249,10 +261,67 @@ class StateRecoveryTest {
     }
 
     @Test
-    void aDamagedCheckpointStopsTheStartAndSaysWhatToDo() throws IOException {
+    void damagedValuesWithoutATreeStopTheStartAndSayWhatToDo() throws IOException {
         writeDamagedCheckpoint(3, length -> 100);
+        Files.delete(directory.resolve(FIRST_TREE));
 
         assertRefused("checksum");
+    }
+
+    @Test
+    void aRestartWritesNoTreeAndAStartWithoutOneRebuildsIt() throws IOException {
+        try (BasePath base = BasePath.open(directory)) {
+            try (RocksBlockStore store = open(base)) {
+                grow(store, 20);
+                checkpoint(store);
+                grow(store, 5);
+            }
+            byte[] tree = Files.readAllBytes(directory.resolve(FIRST_TREE));
+            open(base).close();
+            assertThat(directory.resolve(FIRST_TREE)).hasBinaryContent(tree);
+
+            Files.delete(directory.resolve(FIRST_TREE));
+            assertThat(treeDamage(base)).isPresent();
+            open(base).close();
+        }
+
+        assertRecovers(files(), "a rebuilt tree", 24, 24);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"block", "client", "checkpoint"})
+    void aRunningStoreRebuildsItsTreeWhoeverFindsTheDamage(String finder) throws IOException {
+        List<String> rebuilds = new CopyOnWriteArrayList<>();
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            store.onTreeRebuild(rebuilds::add);
+            grow(store, 20);
+            checkpoint(store);
+            grow(store, 1);
+            try (FileChannel tree = FileChannel.open(directory.resolve(FIRST_TREE), StandardOpenOption.WRITE)) {
+                tree.write(ByteBuffer.allocate(20 * SECTOR), SECTOR);
+            }
+
+            if (finder.equals("client")) {
+                try (StateView view = store.snapshot()) {
+                    assertThatThrownBy(() -> view.readTree(StateTree::verify))
+                            .isInstanceOf(StorageException.class)
+                            .hasMessageContaining("a running node rebuilds it");
+                }
+            } else if (finder.equals("checkpoint")) {
+                checkpoint(store);
+            }
+            grow(store, 5);
+
+            assertThat(rebuilds).singleElement().asString().contains("checksum mismatch in tree-000000001");
+            assertThat(differences(store)).isEmpty();
+        }
+    }
+
+    private Optional<String> treeDamage(BasePath base) {
+        try (RocksBlockStore store = RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL)) {
+            return store.treeDamage();
+        }
     }
 
     /** A start reads only a little of a large checkpoint. */
@@ -314,7 +383,7 @@ class StateRecoveryTest {
     }
 
     private RocksBlockStore open(BasePath base) {
-        return Stores.open(base, genesis, RocksLimits.DEFAULT);
+        return RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT);
     }
 
     private static void checkpoint(RocksBlockStore store) {
@@ -349,8 +418,9 @@ class StateRecoveryTest {
             overlay.delete(Space.TABLE.numbered(random.nextInt(KEYS)));
             overlay.put(Space.TABLE.numbered(random.nextInt(KEYS)), new byte[random.nextInt(maxValueBytes)]);
         }
-        Hash root = StateTree.update(overlay);
-        commit(store, root, new StateChanges(overlay.changes()));
+        StateChanges changes = StateChanges.of(store.state(), overlay.changes());
+        Hash root = changes.over(store.state()).root();
+        commit(store, root, changes);
         return root;
     }
 

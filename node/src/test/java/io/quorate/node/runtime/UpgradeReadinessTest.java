@@ -17,8 +17,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
@@ -28,9 +27,6 @@ import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A validator declares that it is ready by itself, and only if it is. */
@@ -38,9 +34,7 @@ class UpgradeReadinessTest {
     private final Genesis genesis = Chains.load("dev");
     private final Chain chain = LoadedChain.of(genesis).create(SignatureSchemes.ed25519(), ModuleErrors.IGNORE);
     private final Signer alice = DevelopmentKeys.ALICE.account().signer();
-    private final Map<StateKey, Optional<byte[]>> entries =
-            new TreeMap<>(chain.genesis(genesis).changes().entries());
-    private final ReadableState state = key -> entries.getOrDefault(key, Optional.empty());
+    private MerkleState state = chain.genesis(genesis).changes().over(MerkleState.empty());
     private final List<Transaction> sent = new ArrayList<>();
     private final UpgradeReadiness readiness = new UpgradeReadiness(genesis.chain(), chain, alice, sent::add);
     private final BlockTime now = genesis.time();
@@ -50,9 +44,9 @@ class UpgradeReadinessTest {
         height = height.next();
         BlockContext block =
                 new BlockContext(height, new Epoch(1), now, genesis.validators(), new ValidatorIndex(0), false);
-        entries.putAll(((Execution) chain.execute(state, block, List.of(transaction)))
+        state = ((Execution) chain.execute(state, block, List.of(transaction)))
                 .changes()
-                .entries());
+                .over(state);
     }
 
     private void schedule(int protocolVersion) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -18,6 +19,7 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StagingDirectory;
+import io.quorate.storage.state.StateView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,7 +65,7 @@ class RestorationTest {
                 assertThat(restoration.isComplete()).isTrue();
                 install(restoration, base);
             }
-            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
+            try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
                 assertThat(store.head().orElseThrow().block()).isEqualTo(offer.block());
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
                 assertThat(new LedgerQueries(store.state()).value("key7")).isPresent();
@@ -124,11 +126,18 @@ class RestorationTest {
             restoration.add(disguised);
             assertThat(restoration.isComplete()).isTrue();
             install(restoration, base);
-            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
-                for (StateEntry entry : entries) {
-                    assertThat(store.state().get(entry.key()))
-                            .as("%s", entry.key())
-                            .hasValueSatisfying(value -> assertThat(value).isEqualTo(entry.value()));
+            try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
+                try (StateView view = store.snapshot()) {
+                    for (StateEntry entry : entries) {
+                        assertThat(new TreePages(view, view)
+                                        .entries(
+                                                entry.key().toBytes(),
+                                                entry.key().successor(),
+                                                1))
+                                .as("%s", entry.key())
+                                .extracting(StateEntry::value)
+                                .containsExactly(entry.value());
+                    }
                 }
             }
         }
@@ -201,7 +210,7 @@ class RestorationTest {
             StagingDirectory staging = new StagingDirectory(base, genesis.chain());
             assertThat(staging.sealed()).contains(HEIGHT);
             staging.install();
-            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
+            try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
             }
         }
@@ -223,14 +232,14 @@ class RestorationTest {
                 assertThat(restoration.seal(extreme.offer())).isEmpty();
                 new StagingDirectory(base, genesis.chain()).install();
             }
-            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
+            try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
                 SnapshotFile.write(store, genesis, Optional.empty(), file);
             }
         }
         assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).startsWith("quorate snapshot file 1\n");
         try (BasePath base = BasePath.open(directory.resolve("second"))) {
             restore(file, base);
-            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
+            try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
                 for (StateEntry entry : SnapshotSample.EXTREMES) {
                     assertThat(store.state().get(entry.key())).contains(entry.value());
                 }

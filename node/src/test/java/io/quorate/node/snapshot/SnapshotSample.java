@@ -1,8 +1,9 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.chain.Chain;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.StateTree;
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -17,6 +18,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.memory.MemorySortedState;
+import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -68,7 +70,7 @@ final class SnapshotSample {
 
     private final Genesis genesis;
     private final Commit first;
-    private final TreeMap<StateKey, byte[]> state = new TreeMap<>();
+    private final MemoryState state = new MemoryState();
     private Hash stateRoot;
     private Offer offer;
 
@@ -85,7 +87,7 @@ final class SnapshotSample {
         this.genesis = genesis;
         Chain ledger = Ledger.chain(genesis, SCHEME, SCHEME);
         first = GenesisBlock.of(genesis, ledger);
-        store(first.changes());
+        state.apply(first.changes());
         List<byte[]> operations = Stream.iterate(0, number -> number + 1)
                 .limit(VALUES)
                 .map(number ->
@@ -100,9 +102,8 @@ final class SnapshotSample {
                 .signed(Signature.of(new byte[64]));
         BlockContext context = new BlockContext(
                 HEIGHT, new Epoch(1), genesis.time(), genesis.validators(), new ValidatorIndex(0), secondEpoch);
-        Execution execution =
-                (Execution) ledger.execute(key -> Optional.ofNullable(state.get(key)), context, List.of(transaction));
-        store(execution.changes());
+        Execution execution = (Execution) ledger.execute(state, context, List.of(transaction));
+        state.apply(execution.changes());
         stateRoot = execution.stateRoot();
         offer = offer(HEIGHT);
     }
@@ -113,16 +114,12 @@ final class SnapshotSample {
         return new Offer(List.of(finalized(header, 3)), Block.of(header, List.of()), genesis.validators());
     }
 
-    private void store(StateChanges changes) {
-        changes.entries().forEach((key, value) -> state.put(key, value.orElseThrow()));
-    }
-
     Commit first() {
         return first;
     }
 
     SortedState state() {
-        return new MemorySortedState(state);
+        return new TreePages(new MemorySortedState(new TreeMap<>(state.entries())), state);
     }
 
     BlockHeader header(Height height, BlockTime time) {
@@ -184,12 +181,8 @@ final class SnapshotSample {
 
     /** The pages of the tree, then the proven entries. */
     List<StateEntry> entries() {
-        List<StateEntry> entries = new ArrayList<>();
-        state.forEach((key, value) -> {
-            if (key.first() == 0 || key.first() >= 0x20) {
-                entries.add(new StateEntry(key, value));
-            }
-        });
+        List<StateEntry> entries = new ArrayList<>(state().entries(new byte[] {0}, new byte[] {1}, Integer.MAX_VALUE));
+        ChainSnapshots.forProven(state(), entries::addAll);
         return entries;
     }
 
@@ -259,10 +252,10 @@ final class SnapshotSample {
 
     /** Adds {@link #EXTREMES} to the state. */
     SnapshotSample withExtremes() {
-        Overlay overlay = new Overlay(key -> Optional.ofNullable(state.get(key)));
+        Overlay overlay = new Overlay(state);
         EXTREMES.forEach(entry -> overlay.put(entry.key(), entry.value()));
-        stateRoot = StateTree.update(overlay);
-        store(new StateChanges(overlay.changes()));
+        state.apply(StateChanges.of(state, overlay.changes()));
+        stateRoot = state.root();
         offer = offer(HEIGHT);
         return this;
     }

@@ -103,7 +103,7 @@ class StoreCheckTest {
         NodeConfig config = stoppedNode();
         Genesis genesis = config.genesis();
         try (BasePath base = BasePath.open(config.storage().basePath());
-                RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
             List<StoreCheck.Progress> told = new ArrayList<>();
             StoreCheck.Report report = StoreCheck.run(
                     store, LoadedChain.of(genesis), SignatureSchemes.ed25519(), Optional.empty(), told::add);
@@ -148,7 +148,7 @@ class StoreCheckTest {
         NodeConfig config = stoppedNode();
         Genesis genesis = config.genesis();
         try (BasePath base = BasePath.open(config.storage().basePath())) {
-            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
+            try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
                 store.reclaimSpace(); // writes all columns to table files
             }
             List<Path> tables;
@@ -176,7 +176,7 @@ class StoreCheckTest {
     }
 
     private static RocksBlockStore readOnly(BasePath base, Genesis genesis) {
-        return Stores.openReadOnly(base, genesis, RocksLimits.SMALL);
+        return RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL);
     }
 
     /** Another value for one of the proven entries. */

@@ -1,8 +1,5 @@
 package io.quorate.protocol.checkpoint;
 
-import io.quorate.protocol.types.Height;
-import java.util.Iterator;
-
 /**
  * Writes one checkpoint, in steps. Blocks may be committed between any two steps, and the machine may crash there. Not
  * thread-safe.
@@ -16,19 +13,13 @@ public final class CheckpointWriter {
     }
 
     private final StateDisk disk;
-    private final Iterator<StateDisk.Change> changes;
-    private final Height last;
+    private final StateDisk.Checkpoint checkpoint;
     private Step next = Step.SYNC;
 
-    /**
-     * Prepares a checkpoint. The one before must be complete when its first step is taken.
-     *
-     * @param changes what the blocks up to {@code last} have changed since the checkpoint before, in the order of keys
-     */
-    public CheckpointWriter(StateDisk disk, Iterator<StateDisk.Change> changes, Height last) {
+    /** Prepares a checkpoint. The one before must be complete when its first step is taken. */
+    public CheckpointWriter(StateDisk disk, StateDisk.Checkpoint checkpoint) {
         this.disk = disk;
-        this.changes = changes;
-        this.last = last;
+        this.checkpoint = checkpoint;
     }
 
     /** Whether the checkpoint is complete. */
@@ -45,11 +36,11 @@ public final class CheckpointWriter {
                 next = Step.WRITE;
             }
             case WRITE -> {
-                disk.write(changes);
+                disk.write(checkpoint);
                 next = Step.TRUNCATE;
             }
             case TRUNCATE -> {
-                disk.truncateLog(last);
+                disk.truncateLog(checkpoint.last());
                 next = Step.DONE;
             }
             case DONE -> {}

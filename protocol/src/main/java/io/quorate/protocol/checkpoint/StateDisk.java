@@ -1,6 +1,8 @@
 package io.quorate.protocol.checkpoint;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.Height;
 import java.util.Iterator;
 import java.util.Optional;
@@ -15,11 +17,21 @@ public interface StateDisk {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Change(byte[] key, Optional<byte[]> value) {}
 
+    /**
+     * What the blocks since the last checkpoint have changed.
+     *
+     * @param last the height of the last of these blocks
+     * @param root its state root
+     * @param changes in the order of their keys
+     * @param tree the delta of the tree
+     */
+    record Checkpoint(Height last, Hash root, Iterator<Change> changes, TreeNode tree) {}
+
     /** Makes the blocks and their log durable. */
     void sync();
 
-    /** Changes the stored state atomically and durably. The changes are in the order of their keys. */
-    void write(Iterator<Change> changes);
+    /** Changes the stored state durably. After a crash each entry, and the tree as a whole, is the old or the new one. */
+    void write(Checkpoint checkpoint);
 
     /** Drops the records up to and including a height. A power loss may bring them back. */
     void truncateLog(Height last);

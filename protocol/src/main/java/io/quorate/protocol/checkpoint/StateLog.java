@@ -1,7 +1,6 @@
 package io.quorate.protocol.checkpoint;
 
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -25,14 +24,10 @@ public final class StateLog {
 
     private StateLog() {}
 
-    /** Leaves out the entries of the index. */
-    public static byte[] encode(StateChanges changes, StateIndex index) {
+    /** Leaves out the tree, which follows from the entries. */
+    public static byte[] encode(StateChanges changes) {
         List<Map.Entry<StateKey, Optional<byte[]>>> logged = new ArrayList<>();
-        changes.forEach((key, value) -> {
-            if (!index.contains(key)) {
-                logged.add(Map.entry(key, value));
-            }
-        });
+        changes.forEach((key, value) -> logged.add(Map.entry(key, value)));
         int size = 0;
         for (Map.Entry<StateKey, Optional<byte[]>> change : logged) {
             size += Short.BYTES + change.getKey().length() + Integer.BYTES;

@@ -3,9 +3,8 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Transaction;
@@ -51,7 +50,7 @@ final class BlockTree {
     static final long HEADER_BYTES = 1_024;
 
     private final Application application;
-    private final ReadableState finalState;
+    private final MerkleState finalState;
     private final Consumer<Block> journal;
     private final Map<BlockId, Node> nodes = new LinkedHashMap<>();
     private final TreeMap<Long, List<Node>> levels = new TreeMap<>();
@@ -67,7 +66,7 @@ final class BlockTree {
     private long resultBytes;
 
     /** Starts at a head. Blocks that must be persisted are given to {@code journal}, once each. */
-    BlockTree(Application application, ReadableState finalState, Block head, Consumer<Block> journal) {
+    BlockTree(Application application, MerkleState finalState, Block head, Consumer<Block> journal) {
         this.application = application;
         this.finalState = finalState;
         this.journal = journal;
@@ -462,7 +461,7 @@ final class BlockTree {
     record Path(List<Block> blocks, Optional<BlockId> missing) {}
 
     /** The state after a block, which must be the head or have been executed. */
-    ReadableState stateAfter(BlockId id) {
+    MerkleState stateAfter(BlockId id) {
         List<StateChanges> newestFirst = new ArrayList<>();
         BlockId at = id;
         while (!at.equals(head.id())) {
@@ -473,20 +472,7 @@ final class BlockTree {
             newestFirst.add(valid.execution().changes());
             at = node.block().header().parent();
         }
-        return new Layers(newestFirst, finalState);
-    }
-
-    private record Layers(List<StateChanges> newestFirst, ReadableState base) implements ReadableState {
-        @Override
-        public Optional<byte[]> get(StateKey key) {
-            for (StateChanges changes : newestFirst) {
-                Optional<Optional<byte[]>> change = changes.of(key);
-                if (change.isPresent()) {
-                    return change.get();
-                }
-            }
-            return base.get(key);
-        }
+        return StateChanges.stack(newestFirst, finalState);
     }
 
     /** Executes a block, and first those of its ancestors that were not executed yet. Results are cached. */

@@ -9,7 +9,7 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
@@ -91,7 +91,7 @@ public final class Consensus {
             ConsensusConfig config,
             Effects effects,
             Application application,
-            ReadableState finalState,
+            MerkleState finalState,
             Function<ValidatorSet, Optional<PublicKey>> keys,
             EpochStart start,
             Block head,

@@ -1,6 +1,7 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockTime;
@@ -12,6 +13,7 @@ import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * Wraps the application and turns its unexpected exceptions and errors, such as stack overflows, into an invalid block, so that a bug triggered by one
@@ -27,12 +29,12 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
-    public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+    public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         return executed(() -> application.execute(parent, context, transactions));
     }
 
     @Override
-    public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+    public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         return executed(() -> application.propose(parent, context, transactions));
     }
 

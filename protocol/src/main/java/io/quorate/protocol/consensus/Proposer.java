@@ -5,7 +5,7 @@ import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -118,7 +118,7 @@ final class Proposer {
             Iterable<Transaction> pending,
             boolean urgent) {
         BlockTime time = BlockTime.max(parent.header().time(), now);
-        ReadableState state = tree.stateAfter(parent.id());
+        MerkleState state = tree.stateAfter(parent.id());
         budget.setOpenViews(epoch.current().number() - epoch.finalized().number() - 1);
         // consensus.md, Blocks and execution: too many ancestors that are not final
         Choice choice = tree.isBacklogged(parent)
@@ -190,7 +190,7 @@ final class Proposer {
     /** Chooses transactions in the order given, until one does not fit. */
     private Choice choose(
             BlockLimits limits,
-            ReadableState state,
+            MerkleState state,
             BlockTime time,
             Iterable<Transaction> pending,
             Set<TransactionId> inFlight) {

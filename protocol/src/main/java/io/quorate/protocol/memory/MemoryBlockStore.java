@@ -2,7 +2,7 @@ package io.quorate.protocol.memory;
 
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StagingStore.Beginning;
 import io.quorate.protocol.port.StateKey;
@@ -20,7 +20,6 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -42,10 +41,10 @@ public final class MemoryBlockStore implements BlockStore {
     private final List<Commit> commits = new ArrayList<>();
     private final Map<BlockId, Height> ids = new LinkedHashMap<>();
     private final TreeMap<Epoch, EpochStart> epochs = new TreeMap<>();
-    private final Map<StateKey, byte[]> state = new LinkedHashMap<>();
+    private final MemoryState state = new MemoryState();
     private final Map<TransactionId, Location> locations = new LinkedHashMap<>();
-    /** The state values that each commit since the last sync replaced, oldest commit first. */
-    private final Deque<Map<StateKey, Optional<byte[]>>> undo = new ArrayDeque<>();
+    /** What undoes the state changes of each commit since the last sync, oldest commit first. */
+    private final Deque<Runnable> undo = new ArrayDeque<>();
 
     /** The certificates that were archived since the last sync. */
     private final List<Certificate> archived = new ArrayList<>();
@@ -147,23 +146,19 @@ public final class MemoryBlockStore implements BlockStore {
 
     /** A copy of the state after the head. */
     public SortedState sortedState() {
-        return new MemorySortedState(new TreeMap<>(state));
+        return new MemorySortedState(new TreeMap<>(state.entries()));
     }
 
-    private void revert(Commit commit, Map<StateKey, Optional<byte[]>> before) {
+    private void revert(Commit commit, Runnable undoState) {
         ids.remove(commit.block().id());
         commit.next().ifPresent(start -> epochs.remove(start.epoch()));
         commit.block().transactions().forEach(transaction -> locations.remove(transaction.id()));
-        before.forEach(this::put);
+        undoState.run();
     }
 
     /** Writes an entry of the state, or deletes it, without a block. */
     public void put(StateKey key, Optional<byte[]> value) {
-        if (value.isPresent()) {
-            state.put(key, value.get());
-        } else {
-            state.remove(key);
-        }
+        state.put(key, value);
     }
 
     @Override
@@ -275,8 +270,8 @@ public final class MemoryBlockStore implements BlockStore {
     }
 
     @Override
-    public ReadableState state() {
-        return key -> Optional.ofNullable(state.get(key));
+    public MerkleState state() {
+        return state;
     }
 
     @Override
@@ -284,7 +279,7 @@ public final class MemoryBlockStore implements BlockStore {
         if (commits.isEmpty()) {
             throw new IllegalStateException("there is no state before genesis");
         }
-        return StateSnapshot.of(height(), new LinkedHashMap<>(state));
+        return state.snapshot(height());
     }
 
     @Override
@@ -308,7 +303,7 @@ public final class MemoryBlockStore implements BlockStore {
 
     /** The keys of the state. */
     public Set<StateKey> keys() {
-        return Collections.unmodifiableSet(state.keySet());
+        return state.entries().keySet();
     }
 
     private void write(Commit commit) {
@@ -326,12 +321,7 @@ public final class MemoryBlockStore implements BlockStore {
         for (int i = 0; i < block.transactions().size(); i++) {
             locations.put(block.transactions().get(i).id(), new Location(block.height(), i));
         }
-        Map<StateKey, Optional<byte[]>> before = new LinkedHashMap<>();
-        commit.changes().forEach((key, value) -> {
-            before.put(key, Optional.ofNullable(state.get(key)));
-            put(key, value);
-        });
-        undo.addLast(before);
+        undo.addLast(state.applyReversibly(commit.changes()));
     }
 
     @Override

@@ -9,9 +9,7 @@ import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateRange;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -51,12 +49,12 @@ public final class MemoryStaging implements StagingStore, StagingStore.Area {
         Beginning beginning = sealed.get();
         boolean higher = beginning.head().height().isAfter(store.height());
         if (higher) {
-            Map<StateKey, Optional<byte[]>> all = new LinkedHashMap<>();
-            state.forEach((key, value) -> all.put(key, Optional.of(value)));
+
             Commit first = new Commit(
                     beginning.head(),
                     List.of(),
-                    new StateChanges(all),
+                    MemoryState.creating(
+                            state.tailMap(StateKey.of(StagingStore.treeRange().to()))),
                     List.of(),
                     Optional.of(beginning
                             .origin()

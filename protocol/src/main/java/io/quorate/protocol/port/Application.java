@@ -30,13 +30,13 @@ public interface Application {
     Execution genesis(Genesis genesis);
 
     /** Executes a block's transactions on the parent's state. Their signatures were verified before. */
-    Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions);
+    Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions);
 
     /**
      * Like {@link #execute}, for a leader. If the work would exceed the limit, the result is that of a block with only the
      * first transactions, at least one. The number of results says how many.
      */
-    default Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+    default Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         return execute(parent, context, transactions);
     }
 
@@ -152,6 +152,7 @@ public interface Application {
      * The result of executing a valid block.
      *
      * @param stateRoot root of the state after the block
+     * @param changes with an {@link IndexedTransaction} for each transaction
      * @param results one for each transaction, in order
      * @param events the events in order, for subscribers
      * @param next the next epoch's validator set if this is the epoch's last block; otherwise that of the context

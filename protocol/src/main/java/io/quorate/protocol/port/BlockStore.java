@@ -110,7 +110,7 @@ public interface BlockStore {
     }
 
     /** The state after the head; changes with each commit. */
-    ReadableState state();
+    MerkleState state();
 
     /**
      * A snapshot of the state after the head, which later commits do not change; for readers on other threads.

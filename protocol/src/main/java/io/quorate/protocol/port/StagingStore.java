@@ -39,6 +39,11 @@ public interface StagingStore extends SortedState {
         }
     }
 
+    /** The keys under which a snapshot carries its tree. They only serve to verify the entries. */
+    static StateRange treeRange() {
+        return new StateRange(new byte[] {0}, new byte[] {1});
+    }
+
     /** What the last {@link #put} has noted. */
     Optional<byte[]> progress();
 
@@ -55,7 +60,8 @@ public interface StagingStore extends SortedState {
     void delete(byte[] from, byte[] to);
 
     /**
-     * Marks the store as complete, durably, and closes it. At the node's next start it replaces the block store, unless
+     * Builds the tree of the entries, drops the {@link #treeRange}, marks the store as complete, durably, and closes it.
+     * At the node's next start it replaces the block store, unless
      * that has reached the same height.
      */
     void seal(Beginning beginning);

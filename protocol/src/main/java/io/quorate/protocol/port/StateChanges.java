@@ -1,13 +1,19 @@
 package io.quorate.protocol.port;
 
+import io.quorate.protocol.tree.LeafChange;
+import io.quorate.protocol.tree.StateTree;
+import io.quorate.protocol.tree.TreeNode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
-/** The state changes of a block: for each changed key its new value, or empty if deleted. Immutable. */
+/** The state changes of a block: for each changed key its new value, or empty if deleted; and the delta of the tree. Immutable. */
 public final class StateChanges {
     public static final StateChanges NONE = new StateChanges(new TreeMap<>());
 
@@ -16,9 +22,32 @@ public final class StateChanges {
 
     private final Map<StateKey, Optional<byte[]>> changes;
 
-    /** Copies the map (not the arrays). */
+    private final TreeNode tree;
+
+    /** Changes that leave the tree as it is. Copies the map (not the arrays). */
     public StateChanges(Map<StateKey, Optional<byte[]>> changes) {
+        this(changes, TreeNode.UNCHANGED);
+    }
+
+    private StateChanges(Map<StateKey, Optional<byte[]>> changes, TreeNode tree) {
         this.changes = new LinkedHashMap<>(changes);
+        this.tree = tree;
+    }
+
+    /** Changes of a state, with the delta of its tree. Copies the map (not the arrays). */
+    public static StateChanges of(MerkleState parent, Map<StateKey, Optional<byte[]>> changes) {
+        List<LeafChange> leaves = new ArrayList<>();
+        changes.forEach((key, value) -> {
+            if (key.isProven()) {
+                leaves.add(LeafChange.of(key.toBytes(), value));
+            }
+        });
+        return new StateChanges(changes, parent.readTree(root -> StateTree.update(root, leaves)));
+    }
+
+    /** The delta of the tree. */
+    public TreeNode tree() {
+        return tree;
     }
 
     /** A copy of the changes in key order. {@link #forEach} is cheaper. */
@@ -38,7 +67,7 @@ public final class StateChanges {
 
     /** Estimated memory use, in bytes. */
     public long footprint() {
-        long bytes = 0;
+        long bytes = StateTree.footprint(tree);
         for (Map.Entry<StateKey, Optional<byte[]>> entry : changes.entrySet()) {
             Optional<byte[]> value = entry.getValue();
             bytes += ENTRY_BYTES + entry.getKey().length() + (value.isPresent() ? value.get().length : 0);
@@ -47,7 +76,31 @@ public final class StateChanges {
     }
 
     /** The state that results from applying these changes to {@code parent}. */
-    public ReadableState over(ReadableState parent) {
-        return key -> of(key).orElseGet(() -> parent.get(key));
+    public MerkleState over(MerkleState parent) {
+        return stack(List.of(this), parent);
+    }
+
+    /** The state that results from applying the changes of consecutive blocks to {@code base}. */
+    public static MerkleState stack(List<StateChanges> newestFirst, MerkleState base) {
+        return new Stacked(newestFirst, base);
+    }
+
+    private record Stacked(List<StateChanges> newestFirst, MerkleState base) implements MerkleState {
+        @Override
+        public Optional<byte[]> get(StateKey key) {
+            for (StateChanges block : newestFirst) {
+                Optional<byte[]> change = block.changes.get(key);
+                if (change != null) {
+                    return change;
+                }
+            }
+            return base.get(key);
+        }
+
+        @Override
+        public <T> T readTree(Function<TreeNode, T> reader) {
+            List<TreeNode> deltas = newestFirst.stream().map(StateChanges::tree).toList();
+            return base.readTree(root -> reader.apply(StateTree.stack(deltas, root)));
+        }
     }
 }

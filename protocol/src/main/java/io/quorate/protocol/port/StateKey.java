@@ -9,6 +9,9 @@ public final class StateKey implements Comparable<StateKey> {
     /** Maximum length, in bytes. */
     public static final int MAX_BYTES = 640;
 
+    /** The lowest first byte of a {@linkplain #isProven proven} key. */
+    public static final byte FIRST_PROVEN = 0x20;
+
     private final byte[] bytes;
     /** The cached hash code, as keys are looked up many times; 0 until it is computed, by any thread. */
     private int hash;
@@ -44,6 +47,11 @@ public final class StateKey implements Comparable<StateKey> {
         return bytes[0];
     }
 
+    /** Whether the entry is a leaf of the Merkle tree. All others are derived: they can be recomputed from the leaves. */
+    public boolean isProven() {
+        return Byte.toUnsignedInt(bytes[0]) >= FIRST_PROVEN;
+    }
+
     /** A copy of the bytes. */
     public byte[] toBytes() {
         return Arrays.copyOf(bytes, bytes.length);
@@ -77,7 +85,7 @@ public final class StateKey implements Comparable<StateKey> {
     @Override
     public int hashCode() {
         if (hash == 0) {
-            // With the usual factor 31, the short binary keys of tree pages would collide by the dozen.
+            // With the usual factor 31, short binary keys would collide by the dozen.
             int sum = 1;
             for (byte octet : bytes) {
                 sum = sum * 0x01000193 + octet;

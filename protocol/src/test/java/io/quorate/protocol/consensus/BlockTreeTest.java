@@ -9,6 +9,7 @@ import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.BlockTree.Reason;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Block;
@@ -35,7 +36,7 @@ class BlockTreeTest {
     private final List<Block> made = new ArrayList<>();
     private final Block head = block(10, new BlockId(Hash.ZERO));
     private final List<Block> journaled = new ArrayList<>();
-    private final BlockTree tree = new BlockTree(unused(), key -> Optional.empty(), head, journaled::add);
+    private final BlockTree tree = new BlockTree(unused(), MerkleState.empty(), head, journaled::add);
 
     private static Application unused() {
         return (Application) Proxy.newProxyInstance(
@@ -217,7 +218,7 @@ class BlockTreeTest {
         assertThat(tree.path(parent).blocks()).hasSize(BlockTree.MAX_UNCERTIFIED_BLOCKS + 100);
 
         // After a restart the journal restores blocks before their certificates.
-        BlockTree again = new BlockTree(unused(), key -> Optional.empty(), head, journaled::add);
+        BlockTree again = new BlockTree(unused(), MerkleState.empty(), head, journaled::add);
         blocks().forEach(again::restore);
         assertThat(again.path(parent).blocks()).hasSize(BlockTree.MAX_UNCERTIFIED_BLOCKS + 100);
 
@@ -272,7 +273,7 @@ class BlockTreeTest {
     }
 
     private long lookupsOverTheLimit(int waiting) {
-        BlockTree behind = new BlockTree(unused(), key -> Optional.empty(), head, journaled::add);
+        BlockTree behind = new BlockTree(unused(), MerkleState.empty(), head, journaled::add);
         for (int i = 0; i < waiting; i++) {
             Block block = block(100 + i, samples.blockId(), List.of());
             behind.keep(block.id(), new View(100 + i), Reason.CERTIFIED);
@@ -292,7 +293,7 @@ class BlockTreeTest {
             gap.add(block(11 + i, parent, List.of()));
             parent = gap.get(i).id();
         }
-        BlockTree behind = new BlockTree(unused(), key -> Optional.empty(), head, journaled::add);
+        BlockTree behind = new BlockTree(unused(), MerkleState.empty(), head, journaled::add);
         BlockId lowest = parent;
         for (int i = 0; i < live; i++) {
             Block block = block(61 + i, parent, List.of());

@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.StateChanges;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -63,7 +65,7 @@ class EpochRulesTest {
         }
 
         @Override
-        public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
             assertThat(unsupported(parent)).isEmpty();
             Execution done = (Execution) super.execute(parent, context, transactions);
             TreeMap<StateKey, Optional<byte[]>> changes =

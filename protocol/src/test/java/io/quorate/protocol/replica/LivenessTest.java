@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -401,7 +403,7 @@ class LivenessTest {
         }
 
         @Override
-        public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
             throw new ArithmeticException("a bug in the application");
         }
 

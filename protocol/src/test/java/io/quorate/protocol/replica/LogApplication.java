@@ -5,6 +5,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * A minimal application: a log of transactions. Its state root is a hash chain over the ids of all transactions, each
@@ -54,7 +56,7 @@ class LogApplication implements Application {
     }
 
     @Override
-    public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+    public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         if (transactions.stream().filter(this::isAccusation).count() > MAX_ACCUSATIONS) {
             return new Outcome.Invalid(new Refusal("TOO_MANY_ACCUSATIONS", "too many in the block"));
         }

@@ -2,7 +2,7 @@ package io.quorate.protocol.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
@@ -52,7 +52,7 @@ class LongStepTest {
         AtomicInteger executed = new AtomicInteger();
         solo.application = new LogApplication() {
             @Override
-            public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+            public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
                 executed.incrementAndGet();
                 return super.execute(parent, context, List.of()); // the headers have the results of empty blocks
             }

@@ -11,7 +11,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
@@ -554,7 +554,7 @@ class TransactionForwardingTest {
         Solo solo = new Solo(chain, leader);
         solo.application = new LogApplication() {
             @Override
-            public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+            public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
                 return execute(parent, context, transactions.subList(0, 1));
             }
         };

@@ -3,7 +3,7 @@ package io.quorate.simulator.cluster;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
@@ -125,7 +125,7 @@ final class DamageableStore implements BlockStore {
     }
 
     @Override
-    public ReadableState state() {
+    public MerkleState state() {
         return store.state();
     }
 

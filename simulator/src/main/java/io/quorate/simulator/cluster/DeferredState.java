@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.chain.state.TreePages;
 import io.quorate.protocol.checkpoint.CheckpointWriter;
 import io.quorate.protocol.checkpoint.StateDisk;
 import io.quorate.protocol.checkpoint.StateRecovery;
@@ -8,8 +7,9 @@ import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemoryStateDisk;
 import io.quorate.protocol.port.BlockStore.Commit;
-import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.tree.StateTree;
+import io.quorate.protocol.tree.TreeNode;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.time.SeededRandom;
@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +26,6 @@ import java.util.stream.Stream;
  * node's store keeps the state of each commit at once. The recovered state must equal that one, entry by entry.
  */
 final class DeferredState implements StateRecovery.Memory {
-    private static final StateIndex INDEX = new TreePages();
 
     private final MemoryDisk disk;
     private final MemoryBlockStore store;
@@ -35,6 +35,7 @@ final class DeferredState implements StateRecovery.Memory {
     /** What has changed since the last checkpoint began. A stop loses it, and the writer too. */
     private TreeMap<StateKey, Optional<byte[]>> recent = new TreeMap<>();
 
+    private TreeNode recentTree = TreeNode.UNCHANGED;
     private Optional<CheckpointWriter> writer = Optional.empty();
 
     /** Number of blocks between checkpoints; 0 for none. */
@@ -44,7 +45,7 @@ final class DeferredState implements StateRecovery.Memory {
         this.disk = disk;
         this.store = store;
         this.random = random;
-        this.stateDisk = new MemoryStateDisk(disk, store, INDEX);
+        this.stateDisk = new MemoryStateDisk(disk, store);
     }
 
     MemoryStateDisk disk() {
@@ -53,7 +54,7 @@ final class DeferredState implements StateRecovery.Memory {
 
     /** The store has a new content, without a checkpoint. */
     void replaceDisk() {
-        stateDisk = new MemoryStateDisk(disk, store, INDEX);
+        stateDisk = new MemoryStateDisk(disk, store);
     }
 
     /** From now on a checkpoint begins at each height that is a multiple of this number, unless one is under way. */
@@ -64,15 +65,19 @@ final class DeferredState implements StateRecovery.Memory {
     /** In a node another thread writes checkpoints. Here any number of its steps comes after each commit. */
     void committed(Commit commit) {
         commit.changes().forEach(recent::put);
+        graft(commit.changes().tree());
         if (interval > 0
                 && commit.block().height().number() % interval == 0
                 && writer.map(CheckpointWriter::isDone).orElse(true)) {
             Iterator<StateDisk.Change> changes = recent.entrySet().stream()
                     .map(entry -> new StateDisk.Change(entry.getKey().toBytes(), entry.getValue()))
                     .iterator();
-            writer = Optional.of(
-                    new CheckpointWriter(stateDisk, changes, commit.block().height()));
+            writer = Optional.of(new CheckpointWriter(
+                    stateDisk,
+                    new StateDisk.Checkpoint(
+                            commit.block().height(), commit.block().header().stateRoot(), changes, recentTree)));
             recent = new TreeMap<>();
+            recentTree = TreeNode.UNCHANGED;
         }
         writer.ifPresent(running -> {
             while (!running.isDone() && random.happens(0.7)) {
@@ -84,12 +89,13 @@ final class DeferredState implements StateRecovery.Memory {
     /** Recovers the state, as a node does at its start, and compares it with that of the store. */
     void recover(int node) {
         recent = new TreeMap<>();
+        recentTree = TreeNode.UNCHANGED;
         writer = Optional.empty();
         String recovery = "node " + node + " recovers its state at height " + store.height();
-        try {
-            var unused = StateRecovery.recover(stateDisk, store.height(), INDEX, this);
-        } catch (IllegalStateException e) {
-            throw new Violation(Invariant.EQUAL_STATES, recovery + ": " + e.getMessage(), e);
+        var unused = StateRecovery.replayLog(stateDisk, store.height(), this);
+        StateRecovery.updateTree(this);
+        if (!root().equals(store.state().root())) {
+            throw new Violation(Invariant.EQUAL_STATES, recovery + " with a wrong root");
         }
         Stream.of(store.keys(), stateDisk.keys(), recent.keySet())
                 .flatMap(keys -> keys.stream())
@@ -109,6 +115,16 @@ final class DeferredState implements StateRecovery.Memory {
     @Override
     public void put(StateKey key, Optional<byte[]> value) {
         recent.put(key, value);
+    }
+
+    @Override
+    public <T> T readTree(Function<TreeNode, T> reader) {
+        return stateDisk.readTree(stored -> reader.apply(StateTree.stack(List.of(recentTree), stored)));
+    }
+
+    @Override
+    public void graft(TreeNode delta) {
+        recentTree = StateTree.merge(delta, recentTree);
     }
 
     @Override

@@ -2,9 +2,8 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * Compares each execution of a block with its first, on whichever node. Otherwise a module that is not deterministic would
@@ -48,19 +48,19 @@ final class DeterminismCheck extends SharedGenesis {
     }
 
     @Override
-    public Outcome propose(ReadableState parent, BlockContext block, List<Transaction> transactions) {
+    public Outcome propose(MerkleState parent, BlockContext block, List<Transaction> transactions) {
         return check(parent, block, transactions, super.propose(parent, block, transactions));
     }
 
     @Override
-    public Outcome execute(ReadableState parent, BlockContext block, List<Transaction> transactions) {
+    public Outcome execute(MerkleState parent, BlockContext block, List<Transaction> transactions) {
         return check(parent, block, transactions, super.execute(parent, block, transactions));
     }
 
-    private Outcome check(ReadableState parent, BlockContext block, List<Transaction> transactions, Outcome outcome) {
+    private Outcome check(MerkleState parent, BlockContext block, List<Transaction> transactions, Outcome outcome) {
         if (outcome instanceof Execution execution) {
             Inputs inputs = new Inputs(
-                    StateTree.root(parent),
+                    parent.root(),
                     block.height(),
                     block.time(),
                     block.proposer(),

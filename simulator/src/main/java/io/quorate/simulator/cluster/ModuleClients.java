@@ -4,6 +4,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
 import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -16,7 +17,6 @@ import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Runs the workload of a user's modules, reports its outcomes, and checks their invariant. */
@@ -61,7 +61,7 @@ final class ModuleClients implements ModuleWorkload.Step {
                 .toList();
         return new TableReader(
                 running.isEmpty()
-                        ? world.application().genesis(world.genesis()).changes().over(key -> Optional.empty())
+                        ? world.application().genesis(world.genesis()).changes().over(MerkleState.empty())
                         : random.pick(running).store().state());
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.chain.ChainQueries;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.ledger.LedgerQueries;
@@ -175,7 +174,7 @@ final class ReplicaObserver implements Observer {
     void checkRoot(Block block) {
         StateKey key = LedgerQueries.valueKey("mark");
         Hash root = block.header().stateRoot();
-        SparseMerkleProof proof = new ChainQueries(node.store().state()).prove(key);
+        SparseMerkleProof proof = node.store().state().prove(key);
         boolean proven = node.store()
                 .state()
                 .get(key)

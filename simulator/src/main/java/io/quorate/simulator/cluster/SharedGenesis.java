@@ -1,6 +1,7 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
@@ -10,6 +11,7 @@ import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** The application of all nodes. Computes the state of the genesis block once, since it is the same for all of them. */
 public class SharedGenesis implements Application {
@@ -42,12 +44,12 @@ public class SharedGenesis implements Application {
     }
 
     @Override
-    public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+    public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         return application.propose(parent, context, transactions);
     }
 
     @Override
-    public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+    public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         return application.execute(parent, context, transactions);
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.chain.snapshot.ChainSnapshots;
+import io.quorate.chain.state.TreePages;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryStaging;
@@ -184,8 +185,9 @@ final class SimulatedSync {
 
     /** Takes a snapshot if one is due. Called after each commit. */
     void takeSnapshot() {
-        machines.ifPresent(running ->
-                running.policy().take().ifPresent(head -> running.server().add(head, store.sortedState())));
+        machines.ifPresent(running -> running.policy()
+                .take()
+                .ifPresent(head -> running.server().add(head, new TreePages(store.sortedState(), store.snapshot()))));
     }
 
     void stop() {

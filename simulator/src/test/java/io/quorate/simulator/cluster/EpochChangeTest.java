@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,7 +60,7 @@ class EpochChangeTest {
         }
 
         @Override
-        public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
             Outcome outcome = super.execute(parent, context, transactions);
             return context.lastOfEpoch() && outcome instanceof Execution done
                     ? new Execution(
@@ -73,7 +74,7 @@ class EpochChangeTest {
         }
 
         @Override
-        public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
             return execute(parent, context, transactions);
         }
 

@@ -7,7 +7,7 @@ import io.quorate.protocol.consensus.LeaderSchedule;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore.Commit;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -28,7 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The chain that all replicas of an exploration share, with all keys. Validators are numbered in the order in which
@@ -41,7 +40,7 @@ final class ExplorerChain {
     final Genesis genesis;
     final Block root;
     final ValidatorSet set;
-    private final ReadableState state;
+    private final MerkleState state;
     final Verifier verifier;
     final Application ledger;
     private final List<Signer> signers = new ArrayList<>();
@@ -74,7 +73,7 @@ final class ExplorerChain {
         ledger = new SharedGenesis(Ledger.chain(genesis, SCHEME, SCHEME), genesis);
         Commit commit = GenesisBlock.of(genesis, ledger);
         root = commit.block();
-        state = commit.changes().over(key -> Optional.empty());
+        state = commit.changes().over(MerkleState.empty());
         set = genesis.validators();
         schedule = LeaderSchedule.of(root.id().hash(), weights(set));
         verifier = Verifier.of(genesis, SCHEME, SCHEME);
@@ -105,7 +104,7 @@ final class ExplorerChain {
         return make(parent, execution.changes().over(state), time, proposer);
     }
 
-    private Application.Execution execute(Block parent, ReadableState before, BlockTime time, int proposer) {
+    private Application.Execution execute(Block parent, MerkleState before, BlockTime time, int proposer) {
         return (Application.Execution) ledger.execute(
                 before,
                 new Application.BlockContext(
@@ -118,7 +117,7 @@ final class ExplorerChain {
                 >= genesis.epochDuration().toMillis();
     }
 
-    private Made make(Block parent, ReadableState before, BlockTime time, int proposer) {
+    private Made make(Block parent, MerkleState before, BlockTime time, int proposer) {
         Application.Execution execution = execute(parent, before, time, proposer);
         Block block = Block.of(
                 new BlockHeader(

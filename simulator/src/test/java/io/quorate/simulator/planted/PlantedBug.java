@@ -106,7 +106,7 @@ public enum PlantedBug {
             leaveOut("protocol.checkpoint.CheckpointWriter", "step", "protocol.checkpoint.StateDisk", "write")),
     TREE_NOT_RECOVERED(
             "a start reads the log of the state, and leaves the tree as it was at the checkpoint",
-            advise("protocol.checkpoint.StateRecovery", "rebuildIndex", PlantedAdvice.Skip.class)),
+            advise("protocol.checkpoint.StateRecovery", "updateTree", PlantedAdvice.Skip.class)),
     PRUNES_PAST_SNAPSHOTS(
             "the blocks after a served snapshot are pruned",
             replace("protocol.sync.Retention", "step", "protocol.sync.Retention$Demand", "diskLow", "yesOfItself")),

@@ -5,12 +5,13 @@ import io.quorate.protocol.checkpoint.StateLog;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.port.StateIndex;
+import io.quorate.protocol.port.IndexedTransaction;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
@@ -18,7 +19,6 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.View;
@@ -34,6 +34,7 @@ import io.quorate.storage.state.StateView;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -55,8 +56,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private static final byte[] RECLAIMED = "reclaimed".getBytes(StandardCharsets.US_ASCII);
     public static final byte[] ORIGIN = "origin".getBytes(StandardCharsets.US_ASCII);
 
-    /** operations.md, Memory and the virtual machine: changed state is written when it takes this much memory. */
-    private static final long CHECKPOINT_BYTES = Math.max(1, Long.getLong("quorate.stateBufferKiB", 80 << 10)) << 10;
+    /** For tests of whole nodes, which need frequent checkpoints: it lowers {@link RocksLimits#checkpointBytes}. */
+    private static final long MAX_CHECKPOINT_BYTES =
+            Math.max(1, Long.getLong("quorate.stateBufferKiB", Integer.MAX_VALUE)) << 10;
 
     /** The columns with one entry for each block, by its height. */
     private static final List<Column> BY_HEIGHT =
@@ -68,6 +70,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** Number of blocks pruned in one write batch. */
     private static final int PRUNE_BATCH = 64;
 
+    /** Number of index entries examined for one write batch. */
+    private static final int INDEX_BATCH = 4_096;
+
     /** Number of unfinalized blocks read at a time. */
     private static final int UNFINAL_PAGE = 64;
 
@@ -75,7 +80,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     private final Database database;
     private final PendingWrite pendingWrite = new PendingWrite();
-    private final StateIndex index;
+
     private final RecentState recent;
 
     /** Empty if the store is read-only. */
@@ -99,9 +104,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     /** @param checked the same store as it was read before, whose state need not be recovered again */
     private RocksBlockStore(
-            BasePath base, Database database, StateIndex index, boolean writable, Optional<RocksBlockStore> checked) {
+            BasePath base, Database database, RocksLimits limits, boolean writable, Optional<RocksBlockStore> checked) {
         this.database = database;
-        this.index = index;
+
         this.head = readHead();
         this.unsynced = head.isPresent();
         this.oldest = read(Column.META, OLDEST, Records::height).orElse(Height.ZERO);
@@ -115,7 +120,15 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         SyncedHeight.read(base.database()).ifPresent(this::checkNotLost);
         this.recent = checked.filter(before -> before.headId().equals(headId()))
                 .map(before -> new RecentState(database, before.recent))
-                .orElseGet(this::recoverState);
+                .orElseGet(() -> recoverState(limits));
+        if (writable && recent.treeDamage().isPresent()) {
+            try {
+                recent.checkpoint();
+            } catch (RuntimeException e) {
+                recent.close();
+                throw e;
+            }
+        }
         this.synced = writable ? Optional.of(SyncedHeight.open(base.database())) : Optional.empty();
     }
 
@@ -124,32 +137,29 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
-     * Rebuilds the state after the head from the last checkpoint and the log, and compares its root with the header.
+     * Recovers the state after the head from the last checkpoint and the log, and compares its root with the header.
      */
-    private RecentState recoverState() {
+    private RecentState recoverState(RocksLimits limits) {
         Optional<BlockHeader> header = head.map(held -> held.block().header());
         try {
-            RecentState state = new RecentState(
-                    database, index, header.map(BlockHeader::height).orElse(Height.ZERO), CHECKPOINT_BYTES);
-            if (header.isPresent() && !index.hasRoot(state::get, header.get().stateRoot())) {
-                throw database.damaged("its state does not match the root of block "
-                        + header.get().height());
-            }
-            return state;
-        } catch (IllegalArgumentException | IllegalStateException e) {
+            return new RecentState(
+                    database,
+                    header.map(BlockHeader::height).orElse(Height.ZERO),
+                    header.map(BlockHeader::stateRoot).orElse(Hash.ZERO),
+                    Math.min(limits.checkpointBytes(), MAX_CHECKPOINT_BYTES));
+        } catch (IllegalArgumentException e) {
             throw database.damaged("its newest state: " + e.getMessage());
         }
     }
 
     /**
-     * Opens or creates the store of a base path. A store that is refused is not changed.
+     * Opens or creates the store of a base path. A store that is refused is not changed, except that a damaged tree is rebuilt first.
      *
      * @param chain the chain id
-     * @param index the part of the state that the application can rebuild
      * @throws StorageException if it holds another chain, is damaged, or cannot be read or written
      */
-    public static RocksBlockStore open(BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
-        return open(base, chain, limits, index, findReadOnly(base, chain, limits, index));
+    public static RocksBlockStore open(BasePath base, ChainId chain, RocksLimits limits) {
+        return open(base, chain, limits, findReadOnly(base, chain, limits));
     }
 
     /**
@@ -158,13 +168,13 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      * @param checked the result of {@link #findReadOnly}; it is closed
      */
     public static RocksBlockStore open(
-            BasePath base, ChainId chain, RocksLimits limits, StateIndex index, Optional<RocksBlockStore> checked) {
+            BasePath base, ChainId chain, RocksLimits limits, Optional<RocksBlockStore> checked) {
         checked.ifPresent(RocksBlockStore::close);
         base.create();
         Database database = Database.open(base.database(), base.libraryFallback(), limits);
         try {
             checkChain(base, database, chain);
-            return new RocksBlockStore(base, database, index, true, checked);
+            return new RocksBlockStore(base, database, limits, true, checked);
         } catch (RuntimeException e) {
             database.close();
             throw e;
@@ -176,15 +186,14 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      *
      * @throws StorageException if there is none, it holds another chain, is damaged, or cannot be read
      */
-    public static RocksBlockStore openReadOnly(BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
-        return findReadOnly(base, chain, limits, index)
+    public static RocksBlockStore openReadOnly(BasePath base, ChainId chain, RocksLimits limits) {
+        return findReadOnly(base, chain, limits)
                 .orElseThrow(() -> new StorageException(
                         "base path " + base.root() + " holds no chain: pass the base path of a node that has run"));
     }
 
     /** Like {@link #openReadOnly}; empty if the base path has no store. */
-    public static Optional<RocksBlockStore> findReadOnly(
-            BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
+    public static Optional<RocksBlockStore> findReadOnly(BasePath base, ChainId chain, RocksLimits limits) {
         if (!base.hasDatabase()) {
             refuseRemains(base);
             return Optional.empty();
@@ -194,7 +203,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
             if (database.get(Column.META, CHAIN).isPresent()) {
                 checkChain(base, database, chain);
             }
-            return Optional.of(new RocksBlockStore(base, database, index, false, Optional.empty()));
+            return Optional.of(new RocksBlockStore(base, database, limits, false, Optional.empty()));
         } catch (RuntimeException e) {
             database.close();
             throw e;
@@ -276,7 +285,14 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     @Override
     public Optional<Location> locate(TransactionId id) {
-        return read(Column.TRANSACTIONS, id.hash().toBytes(), Records::location);
+        return decode(Column.TRANSACTIONS, recent.get(IndexedTransaction.key(id)), IndexedTransaction::fromBytes)
+                .flatMap(IndexedTransaction::location)
+                .filter(this::isKept);
+    }
+
+    private boolean isKept(Location location) {
+        return !oldest.isAfter(location.height())
+                || database.get(Column.RESULTS, Records.key(location.height())).isPresent();
     }
 
     @Override
@@ -290,8 +306,18 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     @Override
-    public ReadableState state() {
-        return recent::get;
+    public MerkleState state() {
+        return recent;
+    }
+
+    /** What is wrong with the state tree. A store that is open for writing rebuilds it. */
+    public Optional<String> treeDamage() {
+        return recent.treeDamage();
+    }
+
+    /** Sets a listener that gets the damage when a rebuild of the tree begins, on another thread. */
+    public void onTreeRebuild(Consumer<String> listener) {
+        recent.onTreeRebuild(listener);
     }
 
     @Override
@@ -315,7 +341,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         Block block = commit.block();
         EpochStart epoch = nextEpoch(commit);
         byte[] height = Records.key(block.height());
-        byte[] log = StateLog.encode(commit.changes(), index);
+        byte[] log = StateLog.encode(commit.changes());
         try (Database.Changes changes = database.new Changes()) {
             changes.put(Column.BLOCKS, height, StoredForms.encode(block));
             changes.put(Column.IDS, block.id().hash().toBytes(), height);
@@ -324,11 +350,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
                 changes.put(Column.EVENTS, height, EventRecords.encode(commit.events()));
             }
             commit.finalization().ifPresent(own -> changes.put(Column.CERTIFICATES, height, StoredForms.encode(own)));
-            int position = 0;
-            for (Transaction transaction : block.transactions()) {
-                Location location = new Location(block.height(), position++);
-                changes.put(Column.TRANSACTIONS, transaction.id().hash().toBytes(), Records.encode(location));
-            }
+
             archive(changes, commit.held());
             commit.next().ifPresent(next -> {
                 changes.put(Column.EPOCHS, Records.key(next.epoch()), Records.encode(next));
@@ -341,7 +363,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
             changes.put(Column.META, HEAD, Records.encode(new HeadMark(block.height(), epoch.epoch())));
             pendingWrite.run(WRITE_TARGET, changes::write);
         }
-        pendingWrite.run(WRITE_TARGET, () -> recent.commit(block.height(), commit.changes(), log.length));
+        pendingWrite.run(
+                WRITE_TARGET,
+                () -> recent.commit(block.height(), block.header().stateRoot(), commit.changes(), log.length));
         unsynced = true;
         head = Optional.of(new Head(block, epoch));
         listener.accept(commit);
@@ -387,9 +411,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         listener = newListener;
     }
 
-    /** The size of the state on disk, in bytes. A compaction may write as much again. */
+    /** The size of the state's tables, in bytes. A compaction may write as much again. */
     public long stateBytes() {
-        return database.tableBytes(Column.STATE);
+        return database.tableBytes(Column.STATE) + database.tableBytes(Column.TRANSACTIONS);
     }
 
     @Override
@@ -423,19 +447,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         database.verifyChecksums();
     }
 
-    /** The part of the state that the application can rebuild. */
-    public StateIndex index() {
-        return index;
-    }
-
     /** Writes the newest state to the database, so that a copy need not rebuild it. Takes up to a few seconds. */
     public void writeState() {
         recent.checkpoint();
-    }
-
-    /** Starts a flush in the background, so that a {@link #checkpoint} soon afterwards is faster. */
-    public void prepareCheckpoint() {
-        database.flushAsync();
     }
 
     /**
@@ -447,11 +461,11 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      */
     public void checkpoint(Path directory) {
         BasePath.mark(directory);
-        recent.keepingLog(() -> database.checkpoint(directory.resolve(BasePath.DATABASE)));
+        recent.copyTo(directory.resolve(BasePath.DATABASE));
     }
 
     /**
-     * Prunes old blocks with their results, events, certificates and transaction locations. Keeps genesis and the last
+     * Prunes old blocks with their results, events and certificates. Keeps genesis and the last
      * block of each epoch. Must not be called concurrently with itself, but may run on another thread than commits.
      *
      * @param below height below which blocks are removed; at most the height of the head
@@ -513,7 +527,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     private void reclaim(Height end) {
+        // Read first: the checkpoint makes this block durable, so what has expired by its time never executes again.
+        BlockTime now = head.map(last -> last.block().header().time()).orElse(BlockTime.EPOCH);
         recent.checkpoint();
+        pruneIndex(now);
         database.flush();
         boolean whole = true;
         for (Column column : BY_HEIGHT) {
@@ -530,6 +547,29 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
             changes.write();
         }
         reclaimed = end;
+    }
+
+    /** Drops the expired transactions of pruned blocks. The others still protect against replays. */
+    private void pruneIndex(BlockTime now) {
+        try {
+            Iterator<Database.Entry> entries = database.scan(Column.TRANSACTIONS, new byte[0], LAST_HASH);
+            while (entries.hasNext()) {
+                try (Database.Changes changes = database.new Changes()) {
+                    for (int read = 0; read < INDEX_BATCH && entries.hasNext(); read++) {
+                        Database.Entry entry = entries.next();
+                        IndexedTransaction indexed =
+                                decode(Column.TRANSACTIONS, entry.value(), IndexedTransaction::fromBytes);
+                        if (now.isAfter(indexed.expiry())
+                                && indexed.location().filter(this::isKept).isEmpty()) {
+                            changes.delete(Column.TRANSACTIONS, entry.key());
+                        }
+                    }
+                    changes.write();
+                }
+            }
+        } catch (StorageException e) {
+            // A failed read shows in damage(), and the entries stay. A failed write fails the next one, too.
+        }
     }
 
     private boolean remove(Database.Changes changes, Height height) {
@@ -555,9 +595,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
             changes.delete(column, key);
         }
         changes.delete(Column.IDS, block.id().hash().toBytes());
-        for (Transaction transaction : block.transactions()) {
-            changes.delete(Column.TRANSACTIONS, transaction.id().hash().toBytes());
-        }
     }
 
     /** Waits for running reads and closes the database. */

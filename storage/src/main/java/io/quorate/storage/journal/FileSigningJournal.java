@@ -4,6 +4,8 @@ import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.files.DiskDirectory;
+import io.quorate.storage.files.FileDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +48,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
     private long liveBytes;
 
     private Segment segment;
-    private @Nullable CompletableFuture<JournalDirectory.Handle> next;
+    private @Nullable CompletableFuture<FileDirectory.Handle> next;
 
     private FileSigningJournal(
             JournalFiles files, JournalLimits limits, Executor maintenance, Runnable stopMaintenance, Segment segment) {
@@ -189,7 +191,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
     public void close() {
         stopMaintenance.run();
         try {
-            CompletableFuture<JournalDirectory.Handle> prepared = next;
+            CompletableFuture<FileDirectory.Handle> prepared = next;
             if (prepared != null && prepared.isDone() && !prepared.isCompletedExceptionally()) {
                 prepared.join().close();
             }
@@ -227,7 +229,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
             });
         }
         if (next == null && current.end() >= limits.fullBytes() / 2) {
-            CompletableFuture<JournalDirectory.Handle> promise = new CompletableFuture<>();
+            CompletableFuture<FileDirectory.Handle> promise = new CompletableFuture<>();
             next = promise;
             maintenance.execute(() -> {
                 try {
@@ -240,8 +242,8 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
         }
     }
 
-    private JournalDirectory.Handle nextFile() throws IOException {
-        CompletableFuture<JournalDirectory.Handle> prepared = next;
+    private FileDirectory.Handle nextFile() throws IOException {
+        CompletableFuture<FileDirectory.Handle> prepared = next;
         if (prepared == null) {
             return files.prepare(limits);
         }

@@ -4,6 +4,7 @@ import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.files.FileDirectory;
 import io.quorate.storage.journal.SegmentHeader.Damage;
 import java.io.IOException;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.function.Consumer;
  * point. A new file is written as {@code next}, synced, renamed to {@code current}, and the directory is synced. The
  * marker is written after the first file and before the first entry.
  */
-record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId chain) {
+record JournalFiles(FileDirectory directory, JournalMarker marker, ChainId chain) {
     static final String CURRENT = "current";
     static final String NEXT = "next";
 
@@ -43,8 +44,8 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
     }
 
     /** Creates the preallocated file for a new segment. */
-    JournalDirectory.Handle prepare(JournalLimits limits) throws IOException {
-        JournalDirectory.Handle file = directory.create(NEXT);
+    FileDirectory.Handle prepare(JournalLimits limits) throws IOException {
+        FileDirectory.Handle file = directory.create(NEXT);
         Segment.zero(file, 0, limits.aheadBytes());
         return file;
     }
@@ -64,7 +65,7 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
     }
 
     private Segment openCurrent(Optional<JournalId> known) throws IOException {
-        JournalDirectory.Handle file = directory.open(CURRENT);
+        FileDirectory.Handle file = directory.open(CURRENT);
         boolean opened = false;
         try {
             SegmentHeader header = ownHeader(file, known);
@@ -85,8 +86,7 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
         }
     }
 
-    private SegmentHeader ownHeader(JournalDirectory.Handle file, Optional<JournalId> known)
-            throws IOException, Damage {
+    private SegmentHeader ownHeader(FileDirectory.Handle file, Optional<JournalId> known) throws IOException, Damage {
         SegmentHeader header = Segment.header(file);
         if (!header.chain().equals(chain)) {
             throw new StorageException("the signing journal " + describe() + " belongs to chain " + header.chain()
@@ -107,7 +107,7 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
         try {
             Optional<JournalId> known = readMarker();
             if (directory.exists(CURRENT)) {
-                try (JournalDirectory.Handle file = directory.open(CURRENT)) {
+                try (FileDirectory.Handle file = directory.open(CURRENT)) {
                     SegmentHeader header = ownHeader(file, known);
                     SegmentReader.Extent extent =
                             new SegmentReader(file, header).read(payload -> JournalBatch.read(payload, reader));

@@ -1,6 +1,7 @@
 package io.quorate.storage.journal;
 
 import io.quorate.storage.BasePath;
+import io.quorate.storage.files.FileDirectory;
 import io.quorate.storage.journal.SegmentHeader.Damage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +13,7 @@ import java.util.Optional;
  * a lost journal is noticed: if the marker exists without a journal, the validator may have signed votes that it no
  * longer knows.
  */
-record JournalMarker(JournalDirectory directory) {
+record JournalMarker(FileDirectory directory) {
     static final String PREFIX = "signing journal ";
     private static final int MAX_BYTES = 128;
 
@@ -20,7 +21,7 @@ record JournalMarker(JournalDirectory directory) {
         if (!directory.exists(BasePath.JOURNAL_MARKER)) {
             return Optional.empty();
         }
-        JournalDirectory.Handle file = directory.open(BasePath.JOURNAL_MARKER);
+        FileDirectory.Handle file = directory.open(BasePath.JOURNAL_MARKER);
         try {
             ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
             file.read(bytes, 0);
@@ -38,7 +39,7 @@ record JournalMarker(JournalDirectory directory) {
 
     void write(JournalId journal) throws IOException {
         String fresh = BasePath.JOURNAL_MARKER + ".new";
-        JournalDirectory.Handle file = directory.create(fresh);
+        FileDirectory.Handle file = directory.create(fresh);
         try {
             file.write(ByteBuffer.wrap((PREFIX + journal + "\n").getBytes(StandardCharsets.UTF_8)), 0);
             file.force();

@@ -1,5 +1,6 @@
 package io.quorate.storage.journal;
 
+import io.quorate.storage.files.FileDirectory;
 import io.quorate.storage.journal.Sector.Label;
 import io.quorate.storage.journal.SegmentHeader.Damage;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class Segment {
     private static final ByteBuffer ZEROS =
             ByteBuffer.allocateDirect(BUFFER_BYTES).asReadOnlyBuffer();
 
-    private final JournalDirectory.Handle file;
+    private final FileDirectory.Handle file;
     private final SegmentHeader header;
     private final Sector sectors;
     private final ByteBuffer buffer;
@@ -29,7 +30,7 @@ final class Segment {
     private long nextBatch;
 
     private Segment(
-            JournalDirectory.Handle file,
+            FileDirectory.Handle file,
             SegmentHeader header,
             long zeroedTo,
             long end,
@@ -44,7 +45,7 @@ final class Segment {
         this.nextBatch = nextBatch;
     }
 
-    static void zero(JournalDirectory.Handle file, long from, long to) throws IOException {
+    static void zero(FileDirectory.Handle file, long from, long to) throws IOException {
         ByteBuffer zeros = ZEROS.duplicate();
         for (long at = from; at < to; at += zeros.limit()) {
             zeros.clear().limit((int) Math.min(zeros.capacity(), to - at));
@@ -54,22 +55,22 @@ final class Segment {
     }
 
     /** Starts a new segment in a preallocated file. Durable after the next {@link #force}. */
-    static Segment begin(JournalDirectory.Handle zeros, SegmentHeader header) throws IOException {
+    static Segment begin(FileDirectory.Handle zeros, SegmentHeader header) throws IOException {
         return begin(zeros, header, ByteBuffer.allocateDirect(BUFFER_BYTES));
     }
 
-    private static Segment begin(JournalDirectory.Handle zeros, SegmentHeader header, ByteBuffer buffer)
+    private static Segment begin(FileDirectory.Handle zeros, SegmentHeader header, ByteBuffer buffer)
             throws IOException {
         zeros.write(buffer.clear().put(header.encode()).flip(), 0);
         return new Segment(zeros, header, header.initialLength(), SegmentHeader.BYTES, 1, buffer);
     }
 
     /** Starts the segment that follows this one, and takes over its buffer. */
-    Segment beginNext(JournalDirectory.Handle zeros, SegmentHeader next) throws IOException {
+    Segment beginNext(FileDirectory.Handle zeros, SegmentHeader next) throws IOException {
         return begin(zeros, next, buffer);
     }
 
-    static SegmentHeader header(JournalDirectory.Handle file) throws IOException, Damage {
+    static SegmentHeader header(FileDirectory.Handle file) throws IOException, Damage {
         long size = file.size();
         if (size == 0) {
             throw new Damage("is empty");
@@ -92,7 +93,7 @@ final class Segment {
      *
      * @throws Damage if the segment is damaged, apart from a torn last batch
      */
-    static Segment open(JournalDirectory.Handle file, SegmentHeader header, SegmentReader.Batches batches)
+    static Segment open(FileDirectory.Handle file, SegmentHeader header, SegmentReader.Batches batches)
             throws IOException, Damage {
         SegmentReader.Extent extent = new SegmentReader(file, header).read(batches);
         Segment segment = new Segment(

@@ -1,5 +1,6 @@
 package io.quorate.storage.journal;
 
+import io.quorate.storage.files.FileDirectory;
 import io.quorate.storage.journal.Sector.Label;
 import io.quorate.storage.journal.SegmentHeader.Damage;
 import java.io.IOException;
@@ -16,13 +17,13 @@ final class SegmentReader {
     private static final int WINDOW_BYTES = 256 * 1024;
     private static final long NONE = -1;
 
-    private final JournalDirectory.Handle file;
+    private final FileDirectory.Handle file;
     private final long size;
     private final Sector sectors;
     private final ByteBuffer window;
     private long windowAt = NONE;
 
-    SegmentReader(JournalDirectory.Handle file, SegmentHeader header) throws IOException {
+    SegmentReader(FileDirectory.Handle file, SegmentHeader header) throws IOException {
         this.file = file;
         this.size = (file.size() + Sector.BYTES - 1) / Sector.BYTES * Sector.BYTES;
         this.sectors = new Sector(header);

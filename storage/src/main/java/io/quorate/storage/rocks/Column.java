@@ -1,6 +1,7 @@
 package io.quorate.storage.rocks;
 
 import io.quorate.protocol.checkpoint.StateLog;
+import io.quorate.protocol.port.IndexedTransaction;
 import java.nio.charset.StandardCharsets;
 
 /** The column families of the database. Numbers in keys are big-endian, so that keys are in numeric order. */
@@ -20,7 +21,7 @@ public enum Column {
     EVENTS("events"),
     /** Height 8 to the block's own finalization. */
     CERTIFICATES("certificates"),
-    /** Transaction id 32 to height 8, index 4. */
+    /** The entries of {@link IndexedTransaction}, without the newest: see {@code RecentState}. */
     TRANSACTIONS("transactions"),
     /** Epoch 8 to block id 32, height 8, time 8, state root 32, validator set. */
     EPOCHS("epochs"),
@@ -28,7 +29,7 @@ public enum Column {
     ARCHIVE("archive"),
     /** Height 8, block id 32 to a block of this epoch that was not final when the signing journal had too many. */
     UNFINAL("unfinal"),
-    /** The application's keys and values, without the newest: see {@code RecentState}. */
+    /** All other entries of the state, without the newest. */
     STATE("state"),
     /** Height 8 to what the block changed in the state, if {@code STATE} lacks it: see {@link StateLog}. */
     RECENT("recent");
@@ -37,6 +38,11 @@ public enum Column {
 
     Column(String label) {
         this.label = label;
+    }
+
+    /** The column that holds an entry of the state. */
+    public static Column ofState(byte[] key) {
+        return key[0] == IndexedTransaction.PREFIX ? TRANSACTIONS : STATE;
     }
 
     public byte[] label() {

@@ -66,26 +66,30 @@ import org.rocksdb.WriteOptions;
  * fail. A failed read or compaction is recorded as {@link #damage}, and writes continue.
  */
 public final class Database implements AutoCloseable {
-    private static final long COLUMN_BUFFER_BYTES = 8L << 20;
+
     private static final long LOG_BYTES = 1L << 20;
     private static final int LOG_FILES = 3;
-    private static final long WAL_BYTES = 64L << 20;
+    private static final int SCAN_BYTES = 1 << 19;
+    private static final long WAL_BYTES = 128L << 20;
     private static final int FILTER_BITS = 10;
     private static final int CACHE_SHARD_BITS = 2;
 
     /** Share of the cache reserved for indexes and filters. */
     private static final double INDEX_SHARE = 0.8;
-    /**
-     * Share of a write buffer that is used for its Bloom filter. The filter pays off because most look-ups are for
-     * unused ids.
-     */
-    private static final double BUFFER_FILTER_SHARE = 0.02;
 
     /**
-     * Number of new tables that triggers a compaction. It is high because keys are hashes, so each compaction rewrites
-     * most of the older data.
+     * Number of new tables that triggers a compaction, in columns whose tables overlap. It is high because each compaction
+     * rewrites older data.
      */
     private static final int LEVEL0_COMPACTION_TRIGGER = 8;
+
+    private static final int MIN_MERGED_TABLES = 4;
+
+    /** In percent. A full compaction frees nothing in a column whose entries are never replaced, so it is rare there. */
+    private static final int INSERT_ONLY_AMPLIFICATION = 1_000;
+
+    /** Each column's write buffer grows in such steps, which count against the limit of all. */
+    private static final long ARENA_BLOCK_BYTES = 256 << 10;
 
     private static final String INGESTED = "ingested";
     private static final String CLOSED = "the database is closed";
@@ -274,38 +278,33 @@ public final class Database implements AutoCloseable {
 
     private static ColumnFamilyOptions columnOptions(
             Deque<AutoCloseable> natives, RocksLimits limits, Cache cache, Column column) {
-        BlockBasedTableConfig tables =
-                new BlockBasedTableConfig().setFilterPolicy(keep(natives, new BloomFilter(FILTER_BITS)));
-        if (column == Column.STATE) {
-            // Each transaction queries all Bloom filters of the state, so those of open tables stay in memory: about a
-            // hundredth of the tables' size. RecentState caches the values.
-            tables.setNoBlockCache(true);
-        } else {
-            // Indexes and filters are partitioned. If they outgrow the cache, a lookup rereads one partition.
-            tables.setBlockCache(cache)
-                    .setCacheIndexAndFilterBlocks(true)
-                    .setCacheIndexAndFilterBlocksWithHighPriority(true)
-                    .setIndexType(IndexType.kTwoLevelIndexSearch)
-                    .setPartitionFilters(true)
-                    .setPinTopLevelIndexAndFilter(true);
-        }
+        // Indexes and filters are partitioned. If they outgrow the cache, a lookup rereads one partition.
+        BlockBasedTableConfig tables = new BlockBasedTableConfig()
+                .setFilterPolicy(keep(natives, new BloomFilter(FILTER_BITS)))
+                .setBlockCache(cache)
+                .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true);
         ColumnFamilyOptions options = keep(natives, new ColumnFamilyOptions())
                 .setTableFormatConfig(tables)
-                .setWriteBufferSize(Math.min(COLUMN_BUFFER_BYTES, limits.writeBufferBytes()))
-                .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
-                .setMemtableWholeKeyFiltering(true)
+                .setWriteBufferSize(limits.writeBufferBytes() / 2)
+                .setArenaBlockSize(ARENA_BLOCK_BYTES)
                 .setLevel0FileNumCompactionTrigger(LEVEL0_COMPACTION_TRIGGER)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
         return switch (column) {
-            // Most of the state is hashes, and each checkpoint overlaps all older ones. Universal compaction has less
-            // write amplification than levelled compaction.
-            case STATE ->
-                options.setCompressionType(CompressionType.NO_COMPRESSION)
-                        .setCompactionStyle(CompactionStyle.UNIVERSAL)
+            // Each table overlaps all older ones. Universal compaction has less write amplification than levelled
+            // compaction.
+            case STATE, TRANSACTIONS, IDS ->
+                options.setCompactionStyle(CompactionStyle.UNIVERSAL)
                         .setCompactionOptionsUniversal(keep(natives, new CompactionOptionsUniversal())
-                                .setMaxSizeAmplificationPercent(100)
+                                .setMaxSizeAmplificationPercent(
+                                        column == Column.STATE ? 100 : INSERT_ONLY_AMPLIFICATION)
+                                .setMinMergeWidth(MIN_MERGED_TABLES)
                                 .setSizeRatio(30));
-            case RECENT, IDS, TRANSACTIONS -> options.setCompressionType(CompressionType.NO_COMPRESSION);
+            // The keys ascend, so a table overlaps no other. RocksDB moves it down at once, and never rewrites it.
+            case BLOCKS, RESULTS, EVENTS, CERTIFICATES -> options.setLevel0FileNumCompactionTrigger(1);
             default -> options;
         };
     }
@@ -327,6 +326,32 @@ public final class Database implements AutoCloseable {
      */
     public List<Entry> range(Column column, byte[] from, byte[] to, int bytes) {
         return reading(column, () -> range(column, from, to, bytes, latest));
+    }
+
+    /** All entries of a half-open range, read in parts. Concurrent writes may or may not show. */
+    public Iterator<Entry> scan(Column column, byte[] from, byte[] to) {
+        return new Iterator<>() {
+            private Iterator<Entry> part = range(column, from, to, SCAN_BYTES).iterator();
+
+            @Override
+            public boolean hasNext() {
+                return part.hasNext();
+            }
+
+            @Override
+            public Entry next() {
+                Entry entry = part.next();
+                if (!part.hasNext()) {
+                    part = range(column, Arrays.copyOf(entry.key, entry.key.length + 1), to, SCAN_BYTES)
+                            .iterator();
+                }
+                return entry;
+            }
+        };
+    }
+
+    public Path directory() {
+        return directory;
     }
 
     /** The last key of a column in a half-open range, if any. */
@@ -440,7 +465,6 @@ public final class Database implements AutoCloseable {
     /**
      * Writes changes atomically and durably as one table file, bypassing the write-ahead log and the memtables.
      *
-     * @param column must be written in no other way
      * @param changes in the order of their keys
      */
     public void ingest(Column column, Iterator<Change> changes) {
@@ -489,20 +513,20 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** Starts to flush the memtables in the background. */
-    public void flushAsync() {
-        flush(false);
+    /** Starts to flush the memtable of a column in the background. */
+    public void flushAsync(Column column) {
+        flush(List.of(handle(column)), false);
     }
 
     /** Flushes the memtables of all columns. This frees the log, which is long if one column changes rarely. */
     public void flush() {
-        flush(true);
+        flush(List.copyOf(columns.values()), true);
     }
 
-    private void flush(boolean wait) {
+    private void flush(List<ColumnFamilyHandle> handles, boolean wait) {
         whileOpen("write to", () -> {
             try (FlushOptions options = new FlushOptions().setWaitForFlush(wait).setAllowWriteStall(true)) {
-                rocks.flush(options, new ArrayList<>(columns.values()));
+                rocks.flush(options, handles);
                 return true;
             }
         });

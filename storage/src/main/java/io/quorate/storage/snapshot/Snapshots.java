@@ -83,7 +83,7 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
             store.writeState();
             store.checkpoint(target);
             try (BasePath opened = BasePath.open(target);
-                    RocksBlockStore copy = RocksBlockStore.open(opened, chain, RocksLimits.SMALL, store.index())) {
+                    RocksBlockStore copy = RocksBlockStore.open(opened, chain, RocksLimits.SMALL)) {
                 Head head = copy.head()
                         .orElseThrow(
                                 () -> new StorageException("cannot create a snapshot: the chain has no blocks yet"));

@@ -1,5 +1,6 @@
 package io.quorate.storage.snapshot;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.ReadableState;
@@ -7,6 +8,7 @@ import io.quorate.protocol.port.StagingStore;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -20,6 +22,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
 import io.quorate.storage.rocks.RocksLimits;
+import io.quorate.storage.state.RocksStateDisk;
 import io.quorate.storage.state.StateCache;
 import io.quorate.storage.state.StateView;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +100,7 @@ public final class StoreRestorer implements StagingStore {
 
     @Override
     public ReadableState state() {
-        return key -> cache.get(key, missed -> database.get(Column.STATE, missed.toBytes()));
+        return key -> cache.get(key, missed -> database.get(Column.ofState(missed.toBytes()), missed.toBytes()));
     }
 
     @Override
@@ -115,9 +118,9 @@ public final class StoreRestorer implements StagingStore {
         try (Database.Changes changes = database.new Changes()) {
             entries.entries().forEach((key, value) -> {
                 if (value.isPresent()) {
-                    changes.put(Column.STATE, key.toBytes(), value.get());
+                    changes.put(Column.ofState(key.toBytes()), key.toBytes(), value.get());
                 } else {
-                    changes.delete(Column.STATE, key.toBytes());
+                    changes.delete(Column.ofState(key.toBytes()), key.toBytes());
                 }
             });
             changes.put(Column.META, PROGRESS, progress);
@@ -130,15 +133,25 @@ public final class StoreRestorer implements StagingStore {
     public void delete(byte[] from, byte[] to) {
         try (Database.Changes changes = database.new Changes()) {
             changes.deleteRange(Column.STATE, from, to);
+            changes.deleteRange(Column.TRANSACTIONS, from, to);
             changes.write();
         }
         cache.clear();
+    }
+
+    /** Builds the tree of the entries that are written, and returns its root. */
+    public Hash buildTree() {
+        try (RocksStateDisk state = new RocksStateDisk(database)) {
+            return state.rebuildTree();
+        }
     }
 
     @Override
     public void seal(Beginning beginning) {
         Block head = beginning.head();
         EpochStart epoch = beginning.epoch();
+        StateRange pages = StagingStore.treeRange();
+        buildTree();
         try (Database.Changes changes = database.new Changes()) {
             put(changes, beginning.genesis().block());
             beginning.genesis().next().ifPresent(first -> put(changes, first));
@@ -159,6 +172,7 @@ public final class StoreRestorer implements StagingStore {
             }
             changes.put(Column.META, RocksBlockStore.OLDEST, Records.key(head.height()));
             changes.put(Column.META, RocksBlockStore.HEAD, Records.encode(new HeadMark(head.height(), epoch.epoch())));
+            changes.deleteRange(Column.STATE, pages.from(), pages.to());
             changes.delete(Column.META, PROGRESS);
             changes.writeDurably();
         }

@@ -1,20 +1,23 @@
 package io.quorate.storage.state;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.checkpoint.CheckpointWriter;
+import io.quorate.protocol.checkpoint.StateDisk;
 import io.quorate.protocol.checkpoint.StateRecovery;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
+import io.quorate.storage.tree.TreeDamageException;
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -23,28 +26,32 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The newest state: the values that recent blocks changed are in memory, all others in the state column.
+ * The newest state: what recent blocks changed is in memory, and all else on a {@link RocksStateDisk}.
  *
- * <p>Most blocks change the same entries, above all the upper pages of the state tree. So the column is not written
- * with each block, but with a checkpoint: when the changed values take much memory or their log is long, a thread
- * writes them in one atomic step. The changes of each block are in {@link Column#RECENT} until a checkpoint holds them.
- * After a start {@link StateRecovery} replays them.
+ * <p>Most blocks change the same entries and the same upper nodes of the tree. So these are not written with each block,
+ * but with a checkpoint: when the changes take much memory or their log is long, a thread writes them. The changed entries
+ * of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start {@link StateRecovery} replays them.
  *
  * <p>Commits come from one thread; reads may come from any.
  */
-public final class RecentState implements AutoCloseable {
+public final class RecentState implements MerkleState, AutoCloseable {
     static final Consumer<StateView> NO_READER = view -> {};
 
     /** A byte of the log counts as this many bytes of memory, because a long log slows down the next start. */
-    private static final int LOG_WEIGHT = 3;
+    private static final int LOG_WEIGHT = 5;
+
+    /** Values that were only read take at most this part of a layer; half as much if other threads read them. */
+    private static final int CACHE_DIVISOR = 4;
+
+    private static final long MIN_FLUSHED_LOG_BYTES = 1 << 20;
 
     private final Database database;
     private final RocksStateDisk disk;
-    private final StateIndex index;
+
     private final ChunkPool pool;
     private final long layerBytes;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
@@ -59,10 +66,11 @@ public final class RecentState implements AutoCloseable {
     /** The changes since the last checkpoint; then those of checkpoints that are not written yet. */
     private volatile List<StateLayer> layers;
 
-    /** Only the reads of this thread are cached, so that clients cannot cause checkpoints. */
+    /** The reads of this thread have priority in the cache. */
     private volatile Thread committer = Thread.currentThread();
 
     private long height;
+    private Hash root;
 
     /** Size in bytes of the log since the last checkpoint. */
     private volatile long log;
@@ -70,28 +78,49 @@ public final class RecentState implements AutoCloseable {
     private volatile Future<?> checkpoint = CompletableFuture.completedFuture(null);
 
     /**
-     * The state after {@code height}. Replays the changes that are not in the state column yet.
+     * The state after {@code height}. Replays the changes that are not in a checkpoint yet.
      *
+     * @param root the root of that state. A tree with another one counts as {@linkplain #treeDamage damaged}
      * @param maxBytes memory of the changed values at which a checkpoint begins at the latest
      * @throws IllegalArgumentException if the log is malformed
      */
-    public RecentState(Database database, StateIndex index, Height height, long maxBytes) {
+    public RecentState(Database database, Height height, Hash root, long maxBytes) {
         this.database = database;
         this.disk = new RocksStateDisk(database);
-        this.index = index;
+
         this.pool = new ChunkPool(maxBytes + maxBytes / 2);
         this.layers = List.of(new StateLayer(pool));
         // Validators execute the same blocks. They should not all write their checkpoints at the same moment.
         this.layerBytes = maxBytes - ThreadLocalRandom.current().nextLong(maxBytes / 5);
         this.height = height.number();
-        this.log = StateRecovery.recover(disk, height, index, new Recovered());
+        this.root = root;
+        try {
+            recover();
+        } catch (RuntimeException e) {
+            disk.close();
+            throw e;
+        }
+    }
+
+    private void recover() {
+        Recovered memory = new Recovered();
+        log = StateRecovery.replayLog(disk, new Height(height), memory);
+        try {
+            StateRecovery.updateTree(memory);
+            if (!memory.root().equals(root)) {
+                disk.markTreeDamaged("it does not match the root of block " + height);
+            }
+        } catch (TreeDamageException e) {
+            disk.markTreeDamaged(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Takes over a state that was recovered from the same database while that was read-only. */
     public RecentState(Database database, RecentState recovered) {
         this.database = database;
         this.disk = new RocksStateDisk(database);
-        this.index = recovered.index;
+        this.root = recovered.root;
+        recovered.treeDamage().ifPresent(disk::markTreeDamaged);
         this.pool = recovered.pool;
         this.layers = recovered.layers;
         this.layerBytes = recovered.layerBytes;
@@ -112,12 +141,24 @@ public final class RecentState implements AutoCloseable {
         }
 
         @Override
+        public <T> T readTree(Function<TreeNode, T> reader) {
+            try (PinnedState state = pin()) {
+                return state.readTree(reader);
+            }
+        }
+
+        @Override
+        public void graft(TreeNode delta) {
+            layers.get(0).tree().graft(delta);
+        }
+
+        @Override
         public Iterator<StateKey> changed() {
             return layers.get(0).writtenKeys().stream().map(StateKey::of).iterator();
         }
     }
 
-    /** The newest value of a key. */
+    @Override
     public Optional<byte[]> get(StateKey key) {
         requireOpen();
         byte[] bytes = key.toBytes();
@@ -129,14 +170,38 @@ public final class RecentState implements AutoCloseable {
             }
         }
         // A layer is removed only after it is written, so no value is missed in between.
-        Optional<byte[]> stored = database.get(Column.STATE, bytes);
-        // A block that reads a page of the index writes it, too.
-        if (Thread.currentThread().equals(committer)
-                && !index.contains(key)
-                && seen.get(0).bytes() < layerBytes) {
-            seen.get(0).cacheRead(bytes, stored);
-        }
+        Optional<byte[]> stored = database.get(Column.ofState(bytes), bytes);
+        // So the id and the sender of a transaction are read from the database once, at its admission.
+        long limit = layerBytes / CACHE_DIVISOR;
+        seen.get(0).cacheRead(bytes, stored, Thread.currentThread().equals(committer) ? limit : limit / 2);
         return stored;
+    }
+
+    /** If the tree is damaged, this waits until it is rebuilt. */
+    @Override
+    public <T> T readTree(Function<TreeNode, T> reader) {
+        try (PinnedState state = pin()) {
+            return state.readTree(reader);
+        } catch (TreeDamageException e) {
+            checkpoint();
+        }
+        try (PinnedState state = pin()) {
+            return state.readTreeOrFail(reader);
+        }
+    }
+
+    private synchronized PinnedState pin() {
+        return new PinnedState(disk, layers, height);
+    }
+
+    /** What is wrong with the tree. The next checkpoint rebuilds it. */
+    public Optional<String> treeDamage() {
+        return disk.treeDamage();
+    }
+
+    /** Sets a listener that gets the damage when a rebuild begins, on the writer's thread. */
+    public void onTreeRebuild(Consumer<String> listener) {
+        disk.onRebuild(listener);
     }
 
     /**
@@ -145,7 +210,7 @@ public final class RecentState implements AutoCloseable {
      * @param logged their size there, in bytes
      * @throws StorageException if the last checkpoint failed
      */
-    public void commit(Height block, StateChanges changes, long logged) {
+    public void commit(Height block, Hash stateRoot, StateChanges changes, long logged) {
         committer = Thread.currentThread();
         Future<?> last = checkpoint;
         long taken = Math.max(layers.get(0).bytes(), LOG_WEIGHT * log);
@@ -158,10 +223,12 @@ public final class RecentState implements AutoCloseable {
         }
         synchronized (this) {
             height = block.number();
+            root = stateRoot;
             log += logged;
             long read = Optional.ofNullable(viewed.lowerKey(height)).orElse(-1L);
             StateLayer newest = layers.get(0);
             changes.forEach((key, value) -> newest.put(key.toBytes(), value, height, read));
+            newest.tree().graft(changes.tree());
         }
     }
 
@@ -189,30 +256,39 @@ public final class RecentState implements AutoCloseable {
             return false;
         }
         StateLayer full = layers.get(0);
-        long last = height;
+        Height last = new Height(height);
+        Hash lastRoot = root;
+        boolean longLog = log >= MIN_FLUSHED_LOG_BYTES;
         full.freeze();
         log = 0;
         layers = Stream.concat(Stream.of(new StateLayer(pool)), layers.stream()).toList();
         Future<?> before = checkpoint;
         checkpoint = writer.submit(() -> {
             await(before); // if that one failed, its log must stay
-            write(full, last, reader);
+            write(full, last, lastRoot, reader);
+            if (longLog) {
+                // Now the flush drops the truncated records. A later one would write those of the next checkpoint.
+                database.flushAsync(Column.RECENT);
+            }
         });
         return true;
     }
 
-    /** See {@link RocksStateDisk#keepingLog}. */
-    public void keepingLog(Runnable task) {
-        disk.keepingLog(task);
+    /** See {@link RocksStateDisk#copyTo}. */
+    public void copyTo(Path target) {
+        disk.copyTo(target);
     }
 
-    private void write(StateLayer layer, long last, Consumer<StateView> reader) {
-        CheckpointWriter steps = new CheckpointWriter(disk, layer.changes(), new Height(last));
+    private void write(StateLayer layer, Height last, Hash lastRoot, Consumer<StateView> reader) {
+        CheckpointWriter steps = new CheckpointWriter(
+                disk,
+                new StateDisk.Checkpoint(
+                        last, lastRoot, layer.changes(), layer.tree().delta()));
         while (!steps.isDone()) {
             steps.step();
         }
         if (reader != NO_READER) {
-            reader.accept(new StateView(database.view(), new Values(List.of(), last), () -> {}));
+            reader.accept(new StateView(database.view(), new PinnedState(disk, List.of(), last.number()), () -> {}));
         }
         synchronized (this) {
             layers = List.copyOf(layers.subList(0, layers.size() - 1));
@@ -241,34 +317,14 @@ public final class RecentState implements AutoCloseable {
 
     /** The state after the newest block, which later commits do not change. It holds memory until it is closed. */
     public synchronized StateView view() {
-        Database.View view = database.view();
-        Values values = new Values(layers, height);
-        values.layers.forEach(StateLayer::retain);
-        viewed.merge(height, 1, Integer::sum);
-        return new StateView(view, values, () -> closed(values));
+        long at = height;
+        StateView view = new StateView(database.view(), pin(), () -> closed(at));
+        viewed.merge(at, 1, Integer::sum);
+        return view;
     }
 
-    private synchronized void closed(Values values) {
-        viewed.computeIfPresent(values.at, (height, views) -> views == 1 ? null : views - 1);
-        values.layers.forEach(StateLayer::release);
-    }
-
-    /** What the layers hold at the height of a view. */
-    record Values(List<StateLayer> layers, long at) {
-        /** The value of a key; empty if it is in no layer. */
-        Optional<Optional<byte[]>> get(StateKey key) {
-            return layers.stream()
-                    .flatMap(layer -> layer.get(key.toBytes(), at).stream())
-                    .findFirst();
-        }
-
-        /** The keys that blocks have changed, also after this height. */
-        NavigableSet<StateKey> keys() {
-            return layers.stream()
-                    .flatMap(layer -> layer.writtenKeys().stream())
-                    .map(StateKey::of)
-                    .collect(Collectors.toCollection(TreeSet::new));
-        }
+    private synchronized void closed(long at) {
+        viewed.computeIfPresent(at, (same, views) -> views == 1 ? null : views - 1);
     }
 
     /** Stops the writer. A checkpoint that has begun is finished. */
@@ -282,5 +338,6 @@ public final class RecentState implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        disk.close();
     }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Caches recently used values of the newest state, so that the pages of the state tree that every block uses are not
- * read from the database each time. Absent keys are cached, too.
+ * Caches recently used values of a staged state, so that the upper pages of a snapshot, against which every entry is
+ * verified, are not read from the database each time. Absent keys are cached, too.
  *
  * <p>A commit updates cached values. Keys that it creates or removes are evicted, because they are rarely needed soon,
  * while a changed value is likely to change again in the next block.

@@ -1,7 +1,9 @@
 package io.quorate.storage.state;
 
 import io.quorate.protocol.checkpoint.StateDisk;
+import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.storage.tree.TreeBuffer;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -11,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A hash table from keys to the values that some blocks wrote or read. The entries are outside Java's heap: as objects
+ * The write buffer of one checkpoint: the delta of the tree, and a hash table from keys to the values that were written or read.
+ * The entries are outside Java's heap: as objects
  * they would live just long enough to make garbage collection slow. An entry is
  *
  * <pre>
@@ -38,6 +41,7 @@ final class StateLayer {
             new SecureRandom().longs(StateKey.MAX_BYTES).toArray();
 
     private final ChunkPool pool;
+    private final TreeBuffer tree;
     private final List<ByteBuffer> chunks = new ArrayList<>();
     private final byte[] comparedKey = new byte[StateKey.MAX_BYTES];
 
@@ -46,18 +50,27 @@ final class StateLayer {
 
     private int keys;
     private int end = ChunkPool.CHUNK_BYTES;
-    private volatile long bytes;
+    private long bytes;
+
+    /** The part of {@link #bytes} for entries that were only read. */
+    private long cachedBytes;
+
     private boolean frozen;
     private boolean retired;
     private int references = 1;
 
     StateLayer(ChunkPool pool) {
         this.pool = pool;
+        this.tree = new TreeBuffer(() -> pool.take(ChunkPool.CHUNK_BYTES));
     }
 
-    /** Memory used by the entries and their slots. */
-    long bytes() {
-        return bytes;
+    TreeBuffer tree() {
+        return tree;
+    }
+
+    /** Memory used by the tree, the entries and their slots. For the thread that commits. */
+    synchronized long bytes() {
+        return bytes + tree.bytes();
     }
 
     /** The value of a key after a height; empty if this layer has none. */
@@ -80,12 +93,14 @@ final class StateLayer {
         release();
     }
 
-    /** Caches a value that was read from the database, unless a block has written the key meanwhile. */
-    synchronized void cacheRead(byte[] key, Optional<byte[]> value) {
+    /** Caches a value that was read from the database, unless a block has written the key meanwhile, or such values take {@code maxBytes}. */
+    synchronized void cacheRead(byte[] key, Optional<byte[]> value, long maxBytes) {
         int hash = hash(key);
         int place = place(key, hash);
-        if (!frozen && table[place] == NONE) {
-            write(append(place, hash, key, capacity(value), NONE), value, READ);
+        if (!frozen && table[place] == NONE && cachedBytes < maxBytes) {
+            int entry = append(place, hash, key, capacity(value), NONE);
+            write(entry, value, READ);
+            cachedBytes += size(entry);
         }
     }
 
@@ -99,6 +114,9 @@ final class StateLayer {
         int hash = hash(key);
         int place = place(key, hash);
         int entry = (int) table[place];
+        if (entry != NONE && height(entry) == READ) {
+            cachedBytes -= size(entry);
+        }
         if (entry == NONE || (height(entry) != READ && height(entry) <= viewed)) {
             entry = append(place, hash, key, capacity(value), entry);
         } else if (value.isPresent() && field(entry, CAPACITY) < value.get().length) {
@@ -125,6 +143,7 @@ final class StateLayer {
             table = table(1);
             chunks.forEach(pool::recycle);
             chunks.clear();
+            tree.release(pool::recycle);
         }
     }
 
@@ -179,9 +198,14 @@ final class StateLayer {
         }
     }
 
-    /** An absent key is often written next, and mostly as a one-byte marker. */
+    /** An absent key is often written next, and mostly as an entry of the transaction index. */
     private static int capacity(Optional<byte[]> value) {
-        return value.isPresent() ? value.get().length : 1;
+        return value.isPresent() ? value.get().length : IndexedTransaction.BYTES;
+    }
+
+    /** The memory of an entry with its slot. */
+    private long size(int entry) {
+        return 2L * Long.BYTES + KEY + keyLength(entry) + field(entry, CAPACITY);
     }
 
     private int append(int place, int hash, byte[] key, int capacity, int older) {
@@ -199,7 +223,7 @@ final class StateLayer {
                 .putShort(end + KEY_LENGTH, (short) key.length)
                 .put(end + KEY, key);
         end += size;
-        bytes = bytes() + taken;
+        bytes += taken;
         keys += table[place] == NONE ? 1 : 0;
         table[place] = (long) hash << Integer.SIZE | entry;
         if (4L * keys > 3L * table.length) {

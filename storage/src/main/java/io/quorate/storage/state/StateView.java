@@ -4,6 +4,7 @@ import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
+import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
@@ -14,17 +15,18 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The state at one height, read from a snapshot of the database and from the unwritten layers. */
 public final class StateView implements StateSnapshot, SortedState {
     private final Database.View view;
-    private final RecentState.Values recent;
+    private final PinnedState recent;
     private final Runnable onClose;
     private boolean closed;
     /** The recent keys in order, computed at the first range read. */
     private Optional<NavigableSet<StateKey>> sorted = Optional.empty();
 
-    StateView(Database.View view, RecentState.Values recent, Runnable onClose) {
+    StateView(Database.View view, PinnedState recent, Runnable onClose) {
         this.view = view;
         this.recent = recent;
         this.onClose = onClose;
@@ -32,15 +34,23 @@ public final class StateView implements StateSnapshot, SortedState {
 
     @Override
     public Height height() {
-        return new Height(recent.at());
+        return new Height(recent.height());
     }
 
     @Override
     public Optional<byte[]> get(StateKey key) {
         view.requireOpen();
-        return recent.get(key).orElseGet(() -> view.get(Column.STATE, key.toBytes()));
+        byte[] bytes = key.toBytes();
+        return recent.get(bytes).orElseGet(() -> view.get(Column.ofState(bytes), bytes));
     }
 
+    @Override
+    public <T> T readTree(Function<TreeNode, T> reader) {
+        view.requireOpen();
+        return recent.readTreeOrFail(reader);
+    }
+
+    /** The range must not include the transaction index. */
     @Override
     public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
         NavigableSet<StateKey> changed = sorted.orElseGet(recent::keys);
@@ -59,7 +69,7 @@ public final class StateView implements StateSnapshot, SortedState {
                 if (added >= bytes) {
                     break; // the result ends before this key
                 }
-                recent.get(key).ifPresent(value -> merged.put(key, value));
+                recent.get(key.toBytes()).ifPresent(value -> merged.put(key, value));
                 added += merged.getOrDefault(key, Optional.empty())
                         .map(value -> key.length() + value.length)
                         .orElse(0);
@@ -103,6 +113,7 @@ public final class StateView implements StateSnapshot, SortedState {
         if (!closed) {
             closed = true;
             view.close();
+            recent.close();
             onClose.run();
         }
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
@@ -50,6 +50,7 @@ class DamagedTableTest {
                 store.pruneBlocks(new Height(150), 1_000);
                 store.reclaimSpace();
                 grow(store, 50);
+                store.writeState();
                 store.checkpoint(directory.resolve("copy"));
 
                 assertThat(store.oldest()).isEqualTo(new Height(150));
@@ -163,7 +164,7 @@ class DamagedTableTest {
     }
 
     private static RocksBlockStore open(BasePath base) {
-        return RocksBlockStore.open(base, StoredSamples.CHAIN, RocksLimits.DEFAULT, StateIndex.NONE);
+        return RocksBlockStore.open(base, StoredSamples.CHAIN, RocksLimits.DEFAULT);
     }
 
     /** Writes 200 blocks, and returns a column's table of the first 100. Each start moves the log into tables. */
@@ -171,6 +172,7 @@ class DamagedTableTest {
         for (int start = 0; start < 2; start++) {
             try (RocksBlockStore store = open(base)) {
                 grow(store, 100);
+                store.writeState();
             }
         }
         return oldestTable(column);
@@ -191,13 +193,26 @@ class DamagedTableTest {
                     .toList()) {
                 try (SstFileReader reader = new SstFileReader(options)) {
                     reader.open(table.toString());
-                    if (Arrays.equals(reader.getTableProperties().getColumnFamilyName(), column.label())) {
+                    if (Arrays.equals(columnOf(reader), column.label())) {
                         return table;
                     }
                 }
             }
         }
         throw new AssertionError("no table of " + column);
+    }
+
+    /** An ingested table does not name its column. */
+    private static byte[] columnOf(SstFileReader table) throws RocksDBException {
+        byte[] name = table.getTableProperties().getColumnFamilyName();
+        if (name != null && name.length > 0) {
+            return name;
+        }
+        try (ReadOptions options = new ReadOptions();
+                var entries = table.newIterator(options)) {
+            entries.seekToFirst();
+            return Column.ofState(entries.key()).label();
+        }
     }
 
     private static void flip(Path table, int offset) throws IOException {

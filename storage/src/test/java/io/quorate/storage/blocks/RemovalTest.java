@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.protocol.port.BlockStore.Commit;
-import io.quorate.protocol.port.StateIndex;
+import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
@@ -47,7 +47,7 @@ class RemovalTest {
     }
 
     private static RocksBlockStore open(BasePath base) {
-        return RocksBlockStore.open(base, StoredSamples.CHAIN, RocksLimits.DEFAULT, StateIndex.NONE);
+        return RocksBlockStore.open(base, StoredSamples.CHAIN, RocksLimits.DEFAULT);
     }
 
     @Test
@@ -89,6 +89,35 @@ class RemovalTest {
                 assertWhole(store, commits.get(203));
             }
         }
+    }
+
+    /** The samples expire at the time of block 100. */
+    @Test
+    void theIdOfAPrunedTransactionStaysInTheIndexUntilItHasExpired() {
+        StoredSamples.Chain chain = new StoredSamples.Chain(1);
+        Stream.generate(chain::next).limit(102).forEach(commits::add);
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            commits.subList(0, 101).forEach(store::commit);
+            store.pruneBlocks(new Height(50), 1_000);
+            store.reclaimSpace();
+            commits.subList(0, 101).forEach(commit -> assertIndexed(store, commit, true));
+
+            store.commit(commits.get(101));
+            store.reclaimSpace();
+            commits.forEach(commit -> assertIndexed(
+                    store, commit, store.block(commit.block().height()).isPresent()));
+        }
+    }
+
+    private static void assertIndexed(RocksBlockStore store, Commit commit, boolean expected) {
+        commit.block()
+                .transactions()
+                .forEach(each -> assertThat(store.state()
+                                .get(IndexedTransaction.key(each.id()))
+                                .isPresent())
+                        .as("%s", commit.block())
+                        .isEqualTo(expected));
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Location;
 import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
@@ -51,7 +50,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 public class RocksBlockStoreTest {
-    private static final RocksLimits SMALL = new RocksLimits(4 << 20, 2 << 20, 32);
+    private static final RocksLimits SMALL = new RocksLimits(4 << 20, 2 << 20, 1 << 20, 32);
 
     @TempDir
     Path directory;
@@ -302,7 +301,7 @@ public class RocksBlockStoreTest {
     void aStoreOfAnotherChainIsRefusedWithAdvice() {
         try (BasePath base = BasePath.open(directory)) {
             open(base).close();
-            assertThatThrownBy(() -> RocksBlockStore.open(base, StoredSamples.OTHER_CHAIN, SMALL, StateIndex.NONE))
+            assertThatThrownBy(() -> RocksBlockStore.open(base, StoredSamples.OTHER_CHAIN, SMALL))
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("holds chain " + CHAIN + ", not " + StoredSamples.OTHER_CHAIN)
                     .hasMessageContaining("choose another --base-path, or the genesis file that it was created with");
@@ -396,7 +395,7 @@ public class RocksBlockStoreTest {
 
     /** Opens a store with write buffers so large that all commits stay in the log. */
     private static RocksBlockStore openWithLargeBuffers(BasePath base) {
-        return RocksBlockStore.open(base, CHAIN, RocksLimits.DEFAULT, StateIndex.NONE);
+        return RocksBlockStore.open(base, CHAIN, RocksLimits.DEFAULT);
     }
 
     private static Path largestLog(BasePath base) throws IOException {
@@ -423,7 +422,7 @@ public class RocksBlockStoreTest {
     }
 
     public static RocksBlockStore open(BasePath base) {
-        return RocksBlockStore.open(base, CHAIN, SMALL, StateIndex.NONE);
+        return RocksBlockStore.open(base, CHAIN, SMALL);
     }
 
     public static void assertHolds(RocksBlockStore store, List<Commit> model, String why) {

@@ -4,6 +4,7 @@ import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.StoredSamples;
+import io.quorate.storage.files.CrashingDirectory;
 import java.util.ArrayList;
 import java.util.List;
 

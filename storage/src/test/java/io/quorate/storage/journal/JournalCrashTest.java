@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.storage.StoredSamples;
+import io.quorate.storage.files.CrashingDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.protocol.port.BlockStore.Commit;
-import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
@@ -188,6 +187,6 @@ class SnapshotsTest {
     }
 
     private static RocksBlockStore open(BasePath base) {
-        return RocksBlockStore.open(base, StoredSamples.CHAIN, RocksLimits.SMALL, StateIndex.NONE);
+        return RocksBlockStore.open(base, StoredSamples.CHAIN, RocksLimits.SMALL);
     }
 }

@@ -2,13 +2,18 @@ package io.quorate.storage.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.checkpoint.StateLog;
+import io.quorate.protocol.memory.MemoryState;
+import io.quorate.protocol.port.IndexedTransaction;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
-import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.tree.StateTree;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.Records;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
@@ -45,11 +50,11 @@ class RecentStateTest {
         for (int seed = 0; seed < 8; seed++) {
             Random random = new Random(seed);
             try (Database database = Database.open(directory.resolve("db" + seed), directory, RocksLimits.SMALL);
-                    RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 5_000)) {
+                    RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 5_000)) {
                 TreeMap<StateKey, byte[]> state = new TreeMap<>();
                 List<Seen> views = new ArrayList<>();
                 for (int height = 1; height <= 300; height++) {
-                    recent.commit(new Height(height), randomChanges(random, state), 0);
+                    commit(recent, height, randomChanges(random, state));
                     if (random.nextInt(20) == 0) {
                         recent.beginCheckpoint(StateView::close);
                     }
@@ -75,14 +80,14 @@ class RecentStateTest {
     void aTableThatACrashLeftWithTwoNamesIsNotOverwritten() throws IOException {
         Path db = directory.resolve("db");
         try (Database database = Database.open(db, directory, RocksLimits.SMALL);
-                RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 1 << 20)) {
-            recent.commit(new Height(1), put(1), 0);
+                RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 1 << 20)) {
+            commit(recent, 1, put(1));
             recent.checkpoint();
             try (Stream<Path> tables =
                     Files.list(db).filter(file -> file.toString().endsWith(".sst"))) {
                 Files.createLink(db.resolve("ingested"), tables.findFirst().orElseThrow());
             }
-            recent.commit(new Height(2), put(2), 0);
+            commit(recent, 2, put(2));
             recent.checkpoint();
         }
         try (Database database = Database.open(db, directory, RocksLimits.SMALL)) {
@@ -94,15 +99,36 @@ class RecentStateTest {
     @Test
     void readsOfClientsCauseNoCheckpoint() {
         try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
-            try (RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 50_000)) {
-                recent.commit(new Height(1), put(1), 0);
+            try (RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 50_000)) {
+                commit(recent, 1, put(1));
                 CompletableFuture.runAsync(
                                 () -> IntStream.range(0, 5_000).forEach(i -> recent.get(StateKey.of("absent " + i))))
                         .join();
-                recent.commit(new Height(2), put(2), 0);
+                commit(recent, 2, put(2));
             }
             assertThat(database.get(Column.STATE, key(1).toBytes())).isEmpty();
         }
+    }
+
+    @Test
+    void anIdThatAnyThreadFoundAbsentIsNotReadFromTheDatabaseAgainAndIsFoundOnceItExecutes() {
+        StateKey id = IndexedTransaction.key(new TransactionId(Hash.ZERO));
+        Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL);
+        try (RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 1 << 20)) {
+            try (database) {
+                assertThat(CompletableFuture.supplyAsync(() -> recent.get(id)).join())
+                        .isEmpty();
+            }
+
+            assertThat(recent.get(id)).isEmpty();
+            commit(recent, 1, new StateChanges(Map.of(id, Optional.of(new byte[8]))));
+            assertThat(recent.get(id)).isPresent();
+        }
+    }
+
+    private static void commit(RecentState recent, int height, StateChanges entries) {
+        StateChanges changes = StateChanges.of(recent, entries.entries());
+        recent.commit(new Height(height), changes.over(recent).root(), changes, 0);
     }
 
     private static StateChanges put(int number) {
@@ -127,6 +153,8 @@ class RecentStateTest {
     }
 
     private static void assertShows(Seen seen, Random random) {
+        assertThat(seen.view.root()).isEqualTo(MemoryState.of(seen.state).root());
+        assertThat(seen.view.<Long>readTree(StateTree::verify)).isEqualTo(seen.state.size());
         for (int i = 0; i < KEYS; i++) {
             assertThat(seen.view.get(key(i)).map(ByteBuffer::wrap)).isEqualTo(value(seen.state, i));
         }
@@ -157,7 +185,7 @@ class RecentStateTest {
     private static StateKey key(int number) {
         // Long common prefixes, keys that begin with others, and bytes of both signs.
         byte[] key = new byte[2 + number % 10];
-        key[0] = 1;
+        key[0] = 'k';
         key[key.length - 1] = (byte) (number / 10 * 51);
         return StateKey.of(key);
     }
@@ -171,24 +199,25 @@ class RecentStateTest {
         Consumer<ReadableState> check = state -> changes.forEach((key, value) ->
                 assertThat(state.get(key).map(ByteBuffer::wrap)).isEqualTo(value.map(ByteBuffer::wrap)));
         Height height = new Height(1);
+        Hash root = StateChanges.of(MerkleState.empty(), changes)
+                .over(MerkleState.empty())
+                .root();
         for (boolean crash : new boolean[] {false, true}) {
             try (Database database = Database.open(directory.resolve("db" + crash), directory, RocksLimits.SMALL)) {
                 if (crash) {
                     try (Database.Changes log = database.new Changes()) {
-                        log.put(
-                                Column.RECENT,
-                                Records.key(height),
-                                StateLog.encode(new StateChanges(changes), StateIndex.NONE));
+                        log.put(Column.RECENT, Records.key(height), StateLog.encode(new StateChanges(changes)));
                         log.write();
                     }
                 } else {
-                    try (RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 1 << 22)) {
-                        recent.commit(height, new StateChanges(changes), 0);
+                    try (RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 1 << 22)) {
+                        commit(recent, 1, new StateChanges(changes));
                         check.accept(recent::get);
                         recent.checkpoint();
                     }
                 }
-                try (RecentState reopened = new RecentState(database, StateIndex.NONE, height, 1 << 22)) {
+                try (RecentState reopened = new RecentState(database, height, root, 1 << 22)) {
+                    assertThat(reopened.treeDamage()).isEmpty();
                     check.accept(reopened::get);
                     check.accept(reopened::get); // from the cache
                 }

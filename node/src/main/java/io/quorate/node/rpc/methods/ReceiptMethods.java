@@ -231,7 +231,7 @@ final class ReceiptMethods {
                     .header(state.height())
                     .orElseThrow(() -> new IllegalStateException("the block of the newest state is missing"));
             Optional<byte[]> entry = state.get(stateKey);
-            SparseMerkleProof proof = new ChainQueries(state).prove(stateKey);
+            SparseMerkleProof proof = state.prove(stateKey);
             return new KeyProof(
                     name,
                     header.height(),

@@ -1,4 +1,4 @@
-package io.quorate.chain.state;
+package io.quorate.protocol.tree;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;

@@ -1,38 +1,44 @@
-package io.quorate.chain.state;
+package io.quorate.protocol.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.protocol.memory.MemoryState;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateKey;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class StateProofTest {
-    private final Overlay state = new Overlay(key -> Optional.empty());
+    private MerkleState state = MerkleState.empty();
     private Hash root = Hash.ZERO;
 
     @BeforeEach
     void aStateOfManyEntries() {
+        Map<StateKey, byte[]> entries = new TreeMap<>();
         for (int i = 0; i < 500; i++) {
-            state.put(key("present " + i), value(i));
+            entries.put(key("present " + i), value(i));
         }
-        root = StateTree.update(state);
+        state = MemoryState.of(entries);
+        root = state.root();
     }
 
     @Test
     void entriesAreProvenWithTheirValueOnly() {
         for (int i = 0; i < 500; i++) {
             StateKey key = key("present " + i);
-            SparseMerkleProof proof = StateTree.prove(state, key);
+            SparseMerkleProof proof = state.prove(key);
             assertThat(proof.includes(root, key.toBytes(), value(i)))
                     .as("entry %d", i)
                     .isTrue();
@@ -48,7 +54,7 @@ class StateProofTest {
         int besideLeaf = 0;
         for (int i = 0; i < 500; i++) {
             StateKey key = key("absent " + i);
-            SparseMerkleProof proof = StateTree.prove(state, key);
+            SparseMerkleProof proof = state.prove(key);
             assertThat(proof.excludes(root, key.toBytes())).as("key %d", i).isTrue();
             assertThat(proof.includes(root, key.toBytes(), value(i))).isFalse();
             besideLeaf += proof.other().isPresent() ? 1 : 0;
@@ -58,7 +64,7 @@ class StateProofTest {
 
     @Test
     void allKeysAreAbsentInAnEmptyState() {
-        SparseMerkleProof proof = StateTree.prove(key -> Optional.empty(), key("any"));
+        SparseMerkleProof proof = MerkleState.empty().prove(key("any"));
 
         assertThat(proof.excludes(Hash.ZERO, key("any").toBytes())).isTrue();
         assertThat(proof.excludes(root, key("any").toBytes())).isFalse();
@@ -78,11 +84,11 @@ class StateProofTest {
     @Test
     void aLeafOnAnotherPathDoesNotProveAbsence() {
         StateKey absent = key("absent");
-        SparseMerkleProof honest = StateTree.prove(state, absent);
+        SparseMerkleProof honest = state.prove(absent);
         for (int i = 0; i < 500; i++) {
-            SparseMerkleProof other = StateTree.prove(state, key("present " + i));
+            SparseMerkleProof other = state.prove(key("present " + i));
             SparseMerkleProof.Leaf leaf =
-                    new SparseMerkleProof.Leaf(Hash.of(StateTree.pathOf(key("present " + i))), Sha256.hash(value(i)));
+                    new SparseMerkleProof.Leaf(Sha256.hash(key("present " + i).toBytes()), Sha256.hash(value(i)));
             SparseMerkleProof forged = new SparseMerkleProof(other.siblings(), Optional.of(leaf));
             assertThat(forged.excludes(root, absent.toBytes())).isEqualTo(forged.equals(honest));
         }
@@ -96,7 +102,7 @@ class StateProofTest {
     }
 
     private SparseMerkleProof prove(String name) {
-        return StateTree.prove(state, key(name));
+        return state.prove(key(name));
     }
 
     private static void forEachFlip(SparseMerkleProof proof, Predicate<SparseMerkleProof> shows) {
@@ -129,10 +135,10 @@ class StateProofTest {
     }
 
     private static StateKey key(String name) {
-        return Space.TABLE.key(Encoding.utf8(name));
+        return StateKey.of("M" + name);
     }
 
     private static byte[] value(int i) {
-        return Encoding.utf8("value " + i);
+        return ("value " + i).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.storage.journal;
+package io.quorate.storage.files;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,12 +7,41 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** A journal directory on the file system. If {@code readOnly}, it opens files without write access. */
-record DiskDirectory(Path path, boolean readOnly) implements JournalDirectory {
+/** A directory on the file system. If {@code readOnly}, it opens files without write access. */
+public record DiskDirectory(Path path, boolean readOnly) implements FileDirectory {
     @Override
     public boolean exists(String name) {
         return Files.exists(path.resolve(name));
+    }
+
+    @Override
+    public List<String> list() throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            return files.map(file -> String.valueOf(file.getFileName())).toList();
+        }
+    }
+
+    @Override
+    public Mapping map(String name) throws IOException {
+        try (FileChannel file = FileChannel.open(path.resolve(name), StandardOpenOption.READ)) {
+            ByteBuffer bytes = file.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(file.size(), Integer.MAX_VALUE));
+            return new Mapping(bytes, () -> unmap(bytes));
+        }
+    }
+
+    /** A deleted file takes disk space while it is mapped, and Java 17 has no public way to unmap it. */
+    private static void unmap(ByteBuffer bytes) {
+        try {
+            Class<?> unsafe = Class.forName("sun.misc.Unsafe");
+            var instance = unsafe.getDeclaredField("theUnsafe");
+            instance.setAccessible(true);
+            unsafe.getMethod("invokeCleaner", ByteBuffer.class).invoke(instance.get(null), bytes);
+        } catch (ReflectiveOperationException e) {
+            // The garbage collector unmaps it later.
+        }
     }
 
     @Override

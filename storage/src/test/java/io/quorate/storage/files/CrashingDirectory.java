@@ -1,4 +1,4 @@
-package io.quorate.storage.journal;
+package io.quorate.storage.files;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,9 +15,9 @@ import java.util.TreeSet;
  * An in-memory directory that simulates power losses, crashes and errors. A power loss reverts a random part of the
  * unsynced sectors, and all unsynced name changes after a random one.
  */
-final class CrashingDirectory implements JournalDirectory {
+public final class CrashingDirectory implements FileDirectory {
     /** Thrown where the simulated machine crashes. */
-    static final class Crash extends RuntimeException {
+    public static final class Crash extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
@@ -27,6 +27,7 @@ final class CrashingDirectory implements JournalDirectory {
     private final Map<String, Content> durableNames = new TreeMap<>();
     private final List<Map<String, Content>> unsyncedNames = new ArrayList<>();
     private int operations;
+    private int mapped;
     private int stopBefore = Integer.MAX_VALUE;
     private int failAt = Integer.MAX_VALUE;
 
@@ -62,23 +63,23 @@ final class CrashingDirectory implements JournalDirectory {
     }
 
     /** Crashes before the given operation, counted from now. */
-    void stopBefore(int operation) {
+    public void stopBefore(int operation) {
         operations = 0;
         stopBefore = operation;
     }
 
     /** Makes one operation fail, counted from now. */
-    void failAt(int operation) {
+    public void failAt(int operation) {
         operations = 0;
         failAt = operation;
     }
 
-    int operations() {
+    public int operations() {
         return operations;
     }
 
     /** Simulates a power loss and a restart of the machine. */
-    void losePower(Random random) {
+    public void losePower(Random random) {
         int kept = random.nextInt(unsyncedNames.size() + 1);
         Map<String, Content> left = kept == 0 ? Map.copyOf(durableNames) : unsyncedNames.get(kept - 1);
         names.clear();
@@ -89,17 +90,17 @@ final class CrashingDirectory implements JournalDirectory {
     }
 
     /** Simulates a restart of the process only: all writes are kept. */
-    void restart() {
+    public void restart() {
         stopBefore = Integer.MAX_VALUE;
         failAt = Integer.MAX_VALUE;
     }
 
     /** The content of a file. Tests may modify the array to damage the file. */
-    byte[] bytes(String name) {
+    public byte[] bytes(String name) {
         return content(name).bytes;
     }
 
-    void replace(String name, byte[] bytes) {
+    public void replace(String name, byte[] bytes) {
         Content content = new Content();
         content.bytes = bytes;
         content.markDurable();
@@ -134,6 +135,27 @@ final class CrashingDirectory implements JournalDirectory {
     @Override
     public boolean exists(String name) {
         return names.containsKey(name);
+    }
+
+    @Override
+    public List<String> list() {
+        return List.copyOf(names.keySet());
+    }
+
+    /** An access after the unmapping throws. */
+    @Override
+    public Mapping map(String name) {
+        ByteBuffer bytes = ByteBuffer.wrap(bytes(name));
+        mapped++;
+        return new Mapping(bytes, () -> {
+            bytes.limit(0);
+            mapped--;
+        });
+    }
+
+    /** The number of open mappings. */
+    public int mapped() {
+        return mapped;
     }
 
     @Override

@@ -1,17 +1,31 @@
-package io.quorate.storage.journal;
+package io.quorate.storage.files;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
- * The file operations that the journal needs. Tests replace the implementation to simulate crashes, torn writes and
+ * The file operations that the journal and the state tree need. Tests replace the implementation to simulate crashes, torn writes and
  * errors.
  *
  * <p>After a crash, each sector that was not forced may have its old or new content, and created, renamed or deleted
  * names may be undone unless {@link #sync} was called.
  */
-interface JournalDirectory {
+public interface FileDirectory {
     boolean exists(String name);
+
+    /** The names of all files, in no order. */
+    List<String> list() throws IOException;
+
+    /** Maps a file of less than 2 GiB that never changes. It stays readable if it is deleted. */
+    Mapping map(String name) throws IOException;
+
+    /**
+     * A file in memory.
+     *
+     * @param unmap releases the memory. Any later access to {@code bytes} crashes the process
+     */
+    record Mapping(ByteBuffer bytes, Runnable unmap) {}
 
     /** Opens an existing file for reading and writing. */
     Handle open(String name) throws IOException;

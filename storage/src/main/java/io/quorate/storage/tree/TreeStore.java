@@ -1,0 +1,225 @@
+package io.quorate.storage.tree;
+
+import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.tree.LeafChange;
+import io.quorate.protocol.tree.StateTree;
+import io.quorate.protocol.tree.TreeNode;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.files.FileDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the tree of the last checkpoint. Each checkpoint adds one immutable file, with the changed nodes and a {@link
+ * Sweep}. A file gets its name only when it is durable, so after a crash the newest one has a complete tree.
+ *
+ * <p>One thread writes; any thread may read. I/O errors are thrown as {@link StorageException}.
+ */
+public final class TreeStore implements AutoCloseable {
+
+    private static final String UNFINISHED = "tree-unfinished";
+    private static final String LEAVES = "tree-leaves";
+
+    /** A rebuild writes a file when it has this much in memory. */
+    private static final long REBUILD_BUFFER_BYTES = 16 << 20;
+
+    private static final int REBUILD_CHUNK_BYTES = 64 << 10;
+
+    private final FileDirectory directory;
+    private StoredTree current = new StoredTree(List.of());
+    private boolean closed;
+
+    /** A store with an empty tree. {@link #load} or {@link #rebuild} must come before the first write. */
+    public TreeStore(FileDirectory directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * Maps the files. It reads only their footers, and changes nothing.
+     *
+     * @throws TreeDamageException if one is missing or damaged
+     */
+    public void load() {
+        Deque<TreeFile> files = new ArrayDeque<>();
+        try {
+            List<Integer> numbers = TreeFile.numbers(directory);
+            if (numbers.isEmpty()) {
+                return;
+            }
+            files.add(TreeFile.open(directory, numbers.get(numbers.size() - 1)));
+            while (files.getFirst().footer().number() > files.getLast().footer().oldest()) {
+                TreeFile.Footer later = files.getFirst().footer();
+                files.addFirst(TreeFile.open(directory, later.number() - 1));
+                if (files.getFirst().footer().content() != later.previous()) {
+                    throw new TreeDamageException(
+                            TreeFile.name(later.number()) + " does not follow the file before it");
+                }
+            }
+            install(new StoredTree(List.copyOf(files)));
+            files.clear();
+        } catch (IOException e) {
+            throw failed("read", e);
+        } finally {
+            files.forEach(TreeFile::release);
+        }
+    }
+
+    /** The newest tree. The caller must release it. */
+    public synchronized StoredTree acquire() {
+        if (closed) {
+            throw new IllegalStateException("the database is closed");
+        }
+        current.retain();
+        return current;
+    }
+
+    /** Whether the newest tree has a file in common with another one. */
+    public synchronized boolean sharesFilesWith(StoredTree other) {
+        return other.equals(current) || !Collections.disjoint(other.files(), current.files());
+    }
+
+    /** The names of the files of the newest tree. */
+    public synchronized List<String> names() {
+        return current.files().stream()
+                .map(file -> TreeFile.name(file.footer().number()))
+                .toList();
+    }
+
+    /**
+     * Applies a delta atomically and durably, and deletes the files that are no longer needed.
+     *
+     * @throws TreeDamageException if it meets damage; the tree is then unchanged
+     */
+    public void write(TreeNode delta) {
+        if (delta instanceof TreeNode.Unchanged) {
+            return;
+        }
+        StoredTree old = acquire();
+        try {
+            Sweep sweep = Sweep.after(old, delta);
+            List<TreeFile> kept = old.files().stream()
+                    .filter(file -> sweep.end() - file.footer().swept() < Sweep.SLICES)
+                    .toList();
+            TreeFile added = writeFile(old, delta, sweep, kept.size());
+            kept.forEach(TreeFile::retain);
+            install(new StoredTree(
+                    Stream.concat(kept.stream(), Stream.of(added)).toList()));
+            deleteBelow(added.footer().oldest());
+        } catch (UncheckedIOException e) {
+            throw failed("write", Objects.requireNonNull(e.getCause()));
+        } catch (IOException e) {
+            throw failed("write", e);
+        } finally {
+            old.release();
+        }
+    }
+
+    private TreeFile writeFile(StoredTree old, TreeNode delta, Sweep sweep, int keptFiles) throws IOException {
+        int number = old.footer().number() + 1;
+        try (FileDirectory.Handle file = create(UNFINISHED)) {
+            TreeFileWriter out = new TreeFileWriter(file, number);
+            long root = new Graft(old, out, sweep).apply(delta, old.footer().root());
+            out.finish(new TreeFile.Footer(
+                    root,
+                    sweep.end(),
+                    number,
+                    number - keptFiles,
+                    out.content(),
+                    old.footer().content()));
+        }
+        directory.rename(UNFINISHED, TreeFile.name(number));
+        directory.sync();
+        return TreeFile.open(directory, number);
+    }
+
+    /** What a crash has left under this name may be linked from a copy of the directory. */
+    private FileDirectory.Handle create(String name) throws IOException {
+        directory.delete(name);
+        return directory.create(name);
+    }
+
+    /**
+     * Replaces all files by the tree of a state, and returns its root. Readers see the old tree until then. A crash leaves a
+     * tree that lacks leaves, which its root shows.
+     *
+     * @param leaves in any order
+     */
+    public Hash rebuild(Iterator<LeafChange> leaves) {
+        try (TreeStore fresh = new TreeStore(directory)) {
+            deleteBelow(Integer.MAX_VALUE);
+            directory.sync();
+            try (FileDirectory.Handle file = create(LEAVES)) {
+                LeafSorter sorter = new LeafSorter(file);
+                while (leaves.hasNext()) {
+                    sorter.add(leaves.next());
+                }
+                fresh.fill(sorter);
+            }
+            directory.delete(LEAVES);
+            Hash root = StateTree.root(fresh.current.root());
+            install(fresh.acquire());
+            return root;
+        } catch (IOException e) {
+            throw failed("write", e);
+        }
+    }
+
+    private void fill(LeafSorter sorter) throws IOException {
+        int slice = 0;
+        while (slice < Sweep.SLICES) {
+            TreeBuffer buffer = new TreeBuffer(() -> ByteBuffer.allocate(REBUILD_CHUNK_BYTES));
+            for (; slice < Sweep.SLICES && buffer.bytes() < REBUILD_BUFFER_BYTES; slice++) {
+                StateTree.inBatches(
+                        sorter.take(slice),
+                        batch -> buffer.graft(
+                                StateTree.update(StateTree.stack(List.of(buffer.delta()), current.root()), batch)));
+            }
+            write(buffer.delta());
+        }
+    }
+
+    private void deleteBelow(int oldest) throws IOException {
+        for (int number : TreeFile.numbers(directory)) {
+            if (number < oldest) {
+                directory.delete(TreeFile.name(number));
+            }
+        }
+    }
+
+    private void install(StoredTree next) {
+        StoredTree dropped = next;
+        synchronized (this) {
+            if (!closed) {
+                dropped = current;
+                current = next;
+            }
+        }
+        // Outside the lock: unmapping a deleted file frees its space, which may take long.
+        dropped.release();
+    }
+
+    private StorageException failed(String what, IOException e) {
+        return new StorageException(
+                "cannot " + what + " the state tree in " + directory.describe("") + BasePath.advised(e)
+                        + ", then restart the node",
+                e);
+    }
+
+    /** Trees that were acquired stay readable until they are released. */
+    @Override
+    public synchronized void close() {
+        if (!closed) {
+            closed = true;
+            current.release();
+        }
+    }
+}

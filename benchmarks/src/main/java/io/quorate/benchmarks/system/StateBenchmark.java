@@ -9,6 +9,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.Chains;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -34,6 +35,7 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +61,9 @@ public final class StateBenchmark implements Runnable {
     /** Enough transactions for several checkpoints and a merge of their tables. */
     private static final int MAX_MEASURED = 500_000;
 
+    /** Operations in a transaction between the measurements. A block of these stays below the work limit. */
+    private static final int FILL_OPERATIONS = 16;
+
     private static final long WARMUP = 100_000;
     private static final int SENDER_KEYS = 50_000;
     private static final Duration BLOCK_TIME = Duration.ofMillis(20);
@@ -71,6 +76,11 @@ public final class StateBenchmark implements Runnable {
 
     @Option(names = "--keys", paramLabel = "N", defaultValue = "1000000", description = "Default: ${DEFAULT-VALUE}.")
     private long keys;
+
+    @Option(names = "--plot", paramLabel = "FILE", description = "Also draw the figures, as SVG.")
+    private Optional<Path> plotFile = Optional.empty();
+
+    private final Plot plot = new Plot("keys", Plot.Scale.LOGARITHMIC);
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new StateBenchmark()).execute(arguments));
@@ -86,12 +96,26 @@ public final class StateBenchmark implements Runnable {
         }
         sizes.add(keys);
         try {
-            measure(List.of(WARMUP), line -> {}); // lets Java compile it
+            measure(List.of(WARMUP), point -> {}); // lets Java compile it
             PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
             out.println("| keys | us per transaction | CPU us, with background work | disk, MB | resident, MB |");
             out.println("|---|---|---|---|---|");
-            measure(sizes, out::println);
+            measure(sizes, point -> {
+                out.printf(
+                        Locale.ROOT,
+                        "| %,d | %.1f | %.1f | %d | %d |%n",
+                        point.keys(),
+                        point.micros(),
+                        point.cpuMicros(),
+                        point.diskMegabytes(),
+                        point.residentMegabytes());
+                plot.add("CPU per transaction, us", point.keys(), point.cpuMicros());
+                plot.add("execution and commit per transaction, us", point.keys(), point.micros());
+            });
+            plot.write(plotFile);
             out.println("\n" + machine);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } finally {
             ended.countDown();
         }
@@ -107,24 +131,27 @@ public final class StateBenchmark implements Runnable {
         }
     }
 
-    private void measure(List<Long> sizes, Consumer<String> out) {
+    private record Point(long keys, double micros, double cpuMicros, long diskMegabytes, long residentMegabytes) {}
+
+    private void measure(List<Long> sizes, Consumer<Point> out) {
         Genesis genesis = Chains.load("local4");
         try (TemporaryDirectory directory = TemporaryDirectory.create();
                 BasePath base = BasePath.open(directory.path());
-                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT)) {
+                RocksBlockStore store = RocksBlockStore.open(
+                        base,
+                        genesis.chain(),
+                        RocksLimits.within(MemoryBudget.parse("4GB").store()))) {
             Chain chain = new Chain(genesis, store);
             for (long size : sizes) {
                 long measured = Math.min(size / 2, MAX_MEASURED);
-                chain.grow(size - measured, BLOCK);
+                chain.grow(size - measured, FILL_OPERATIONS);
                 chain.nanos = 0;
                 chain.cpu = 0;
                 chain.grow(size, 1);
                 if (stopped) {
                     return;
                 }
-                out.accept(String.format(
-                        Locale.ROOT,
-                        "| %,d | %.1f | %.1f | %d | %d |",
+                out.accept(new Point(
                         size,
                         chain.nanos / 1e3 / measured,
                         chain.cpu / 1e3 / measured,

@@ -1,5 +1,8 @@
 package io.quorate.benchmarks.system;
 
+import java.nio.file.DirectoryStream;
+import java.nio.file.NoSuchFileException;
+import java.io.UncheckedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +13,7 @@ import java.util.stream.Stream;
  * What processes have used.
  *
  * @param cpuMicros processor time, in user and system mode
- * @param writtenBytes what they caused to be written to a disk, also through mapped files; 0 on tmpfs
+ * @param writtenBytes what they wrote to files; 0 on tmpfs
  */
 record Usage(double cpuMicros, double writtenBytes) {
     static final Usage NONE = new Usage(0, 0);
@@ -20,8 +23,28 @@ record Usage(double cpuMicros, double writtenBytes) {
         Duration cpu = process.info()
                 .totalCpuDuration()
                 .orElseThrow(() -> new IOException("process " + process.pid() + " has ended"));
-        return new Usage(cpu.toNanos() / 1e3, (double) procField(process.pid(), "io", "write_bytes"));
-    }
+        return new Usage(cpu.toNanos() / 1e3, (double) writtenBytes(process.pid()));
+}
+
+/**
+     * Both of Linux's counters are too high. {@code wchar} includes sockets. {@code write_bytes} counts a whole folio of the
+     * page cache for each write after a sync: 256 KiB for a vote in the journal, where the disk gets 4. No thread of a node
+     * writes both sockets and files, so the lower one of each thread counts its files.
+     */
+private static long writtenBytes(long pid) throws IOException {
+long sum = 0;
+try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid, "task"))) {
+for (Path thread : threads) {
+String io = "task/" + thread.getFileName() + "/io";
+try {
+sum += Math.min(procField(pid, io, "wchar"), procField(pid, io, "write_bytes"));
+} catch (NoSuchFileException | UncheckedIOException e) {
+// The thread has ended. Those that write the store and the journal never do.
+}
+}
+}
+return sum;
+}
 
     /** A number in a file of {@code /proc/PID}. */
     static long procField(long pid, String file, String name) throws IOException {

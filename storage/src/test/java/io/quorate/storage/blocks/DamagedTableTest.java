@@ -1,5 +1,7 @@
 package io.quorate.storage.blocks;
 
+import io.quorate.protocol.types.Block;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -65,8 +67,25 @@ class DamagedTableTest {
         }
     }
 
-    @Test
-    void damageIsReportedAfterARestartUntilTheTableIsIntactAgain() throws Exception {
+    @ParameterizedTest
+@ValueSource(ints = {IN_FIRST_ENTRIES, IN_FOOTER})
+void checkpointsGoOnWithADamagedTransactionIndex(int offset) throws Exception {
+try (BasePath base = BasePath.open(directory)) {
+flip(writeHistory(base, Column.TRANSACTIONS), offset);
+
+try (RocksBlockStore store = open(base)) {
+for (int checkpoint = 0; checkpoint < 10; checkpoint++) {
+grow(store, 20);
+store.writeState();
+}
+Block block = store.head().orElseThrow().block();
+assertThat(block.transactions()).isNotEmpty().allMatch(each -> store.locate(each.id()).isPresent());
+}
+}
+}
+
+@Test
+void damageIsReportedAfterARestartUntilTheTableIsIntactAgain() throws Exception {
         try (BasePath base = BasePath.open(directory)) {
             Path table = writeHistory(base, Column.BLOCKS);
             flip(table, IN_FIRST_ENTRIES);

@@ -1,5 +1,8 @@
 package io.quorate.storage.rocks;
 
+import io.quorate.storage.files.DiskDirectory;
+import io.quorate.protocol.types.Height;
+import io.quorate.storage.Records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -66,7 +69,30 @@ class DatabaseTest {
         }
     }
 
-    private static long openTables(Path files) throws IOException {
+    @Test
+void tablesOfBlocksAreNeverRewritten() throws IOException {
+Set<String> seen = new HashSet<>();
+// At 36 tables RocksDB blocks writes until it has compacted or moved some.
+int tables = 40;
+try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
+for (int height = 0; height < tables; height++) {
+try (Database.Changes changes = database.new Changes()) {
+changes.put(Column.BLOCKS, Records.key(new Height(height)), new byte[10_000]);
+changes.write();
+}
+database.flush();
+seen.addAll(tableNames());
+}
+}
+
+assertThat(tableNames()).hasSize(tables).containsExactlyInAnyOrderElementsOf(seen);
+}
+
+private List<String> tableNames() throws IOException {
+return new DiskDirectory(directory.resolve("db"), true).list().stream().filter(name -> name.endsWith(".sst")).toList();
+}
+
+private static long openTables(Path files) throws IOException {
         Set<Path> open = new HashSet<>();
         try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
             for (Path descriptor : descriptors) {

@@ -90,6 +90,7 @@ public interface NodeService {
 
     /**
      * The height up to which all blocks are final and durable. Higher blocks may be readable, but may still be lost.
+     * After a power loss it may be lower until the last finalizations are obtained again: see consistency.md, Writes.
      */
     Height durable();
 

@@ -352,6 +352,11 @@ public final class Consensus {
         return !pacemaker.areTimersStarted() || (epoch.leads(epoch.current()) && !pacemaker.isUrgent());
     }
 
+    /** Whether the view's timers run because something is pending, so that its leader has to be told. */
+    public boolean awaitsProposal() {
+        return pacemaker.areTimersStarted();
+    }
+
     /** Called when a transaction became pending. */
     public void onPending() {
         startTimers();

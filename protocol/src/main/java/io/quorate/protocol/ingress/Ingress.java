@@ -82,7 +82,7 @@ public final class Ingress {
      */
     public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, Memory memory) {
         this(
-                new MessageVerifier(verifier, own, new ProposalFilter(replica)),
+                new MessageVerifier(verifier, own, new ProposalFilter(replica), new ExpectedQuorums(own, replica)),
                 replica,
                 new HeldMessages(memory),
                 Optional.empty());

@@ -61,6 +61,9 @@ public sealed interface Input {
         /** The vote of a {@link Message.VoteMessage}. */
         record NewVote(Verified<Vote> vote) implements Content {}
 
+        /** An unverified vote that the replica is not expected to need, given the verified ones before it. */
+        record SurplusVote(Vote vote) implements Content {}
+
         /** The proposal of a {@link Message.ProposalMessage}, and the certificate with it if that is new and useful. */
         record NewProposal(Verified<CheckedProposal> proposal, Optional<Verified<Certificate>> entry)
                 implements Content {}

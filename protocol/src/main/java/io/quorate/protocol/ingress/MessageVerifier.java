@@ -20,13 +20,15 @@ final class MessageVerifier {
     private final Verifier verifier;
     private final Predicate<PublicKey> own;
     private final ProposalFilter proposals;
+    private final ExpectedQuorums quorums;
 
     /**
      * Verifies with {@code verifier}.
      *
      * @param own whether a key is one of this replica's; votes of these keys are always verified
      */
-    MessageVerifier(Verifier verifier, Predicate<PublicKey> own, ProposalFilter proposals) {
+    MessageVerifier(Verifier verifier, Predicate<PublicKey> own, ProposalFilter proposals, ExpectedQuorums quorums) {
+        this.quorums = quorums;
         this.proposals = proposals;
         this.verifier = verifier;
         this.own = own;
@@ -58,10 +60,7 @@ final class MessageVerifier {
 
     private Verdict<? extends Content> content(Message message, boolean known, EpochSets sets) {
         if (message instanceof Message.VoteMessage cast) {
-            // A vote for a certified subject is only a heartbeat of its author.
-            return known && !isOwn(cast.vote(), sets)
-                    ? unverified()
-                    : verifier.vote(cast.vote(), sets).map(Content.NewVote::new);
+            return vote(cast.vote(), known, sets);
         }
         if (message instanceof Message.ProposalMessage proposal) {
             return proposal(proposal, known, sets);
@@ -92,6 +91,17 @@ final class MessageVerifier {
             return verifier.historyResponse(response, sets).map(valid -> new Content.Unverified());
         }
         return unverified();
+    }
+
+    private Verdict<Content> vote(Vote vote, boolean known, EpochSets sets) {
+        if ((known || quorums.trySkip(vote)) && !isOwn(vote, sets)) {
+            // A vote for a certified subject is only a heartbeat of its author.
+            return known ? unverified() : new Verdict.Accepted<>(Verified.trusted(new Content.SurplusVote(vote)));
+        }
+        return verifier.vote(vote, sets).map(verified -> {
+            quorums.add(vote, sets);
+            return new Content.NewVote(verified);
+        });
     }
 
     private static Verdict<Content> unverified() {
@@ -126,6 +136,7 @@ final class MessageVerifier {
                 certificate(entry, sets)
                         .then(checked -> verifier.proposal(proposal, sets).map(verified -> {
                             proposals.verified(proposal);
+                            quorums.add(proposal.vote(), sets);
                             return new Content.NewProposal(verified, checked.value());
                         }));
         };

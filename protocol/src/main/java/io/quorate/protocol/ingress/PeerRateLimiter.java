@@ -238,6 +238,11 @@ public final class PeerRateLimiter implements Network {
     }
 
     @Override
+    public void batch(Runnable sends) {
+        network.batch(sends);
+    }
+
+    @Override
     public void penalize(PeerId peer, PeerFault peerFault, String reason) {
         network.penalize(peer, peerFault, reason);
     }

@@ -24,6 +24,11 @@ public interface Network {
     /** Sends to every connected peer. */
     void broadcast(Message message);
 
+    /** Runs {@code sends}. The messages that it sends on this thread may wait until it ends, and then leave together. */
+    default void batch(Runnable sends) {
+        sends.run();
+    }
+
     /** Reports a fault of a peer, which lowers its reputation. */
     void penalize(PeerId peer, PeerFault peerFault, String reason);
 }

@@ -59,7 +59,10 @@ public interface Observer {
     /** The offence that this verified evidence proves is known: further evidence of it need not be verified. */
     default void known(Evidence evidence) {}
 
-    /** A block became final; called in height order, after it is durable. */
+    /**
+     * A block became final; called in height order, once clients may be told. The block and this replica's votes are
+     * durable, but the finalization need not be: see consensus.md, Persist before send.
+     */
     default void finalized(
             Round round,
             Block block,

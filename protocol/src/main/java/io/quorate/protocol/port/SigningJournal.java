@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Durably records what a replica signed, and the certificates and blocks behind it: an append-only log with one sync
+ * Durably records what a replica signed, and the certificates and blocks behind it: an append-only log with at most one sync
  * per step.
  *
  * <p>The journal only stores. {@code safety.SafetyRules}, which is rebuilt by {@link #recover}, decides which

@@ -36,6 +36,7 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,6 +144,7 @@ final class ConsensusEffects implements Effects {
         boolean isNew = safetyRules.adopt(vote);
         if (isNew) {
             journal.append(new Entry.Signed(vote));
+            outbox.requireSync();
         }
         return isNew;
     }
@@ -160,6 +162,7 @@ final class ConsensusEffects implements Effects {
     void recordSilence(Epoch epoch) {
         silencedIn = Optional.of(epoch);
         journal.append(new Entry.Silenced(epoch));
+        outbox.requireSync();
     }
 
     void restoreSilence(Epoch epoch) {
@@ -292,6 +295,10 @@ final class ConsensusEffects implements Effects {
     @Override
     public void storeCertificate(Certificate certificate) {
         journal.append(new Entry.Held(certificate));
+        // consensus.md, Persist before send: a finalization waits for the next sync
+        if (certificate.kind() != VoteKind.FINALIZE) {
+            outbox.requireSync();
+        }
         keep(certificate);
         relay.add(certificate);
         fetcher.obtained(certificate.round());
@@ -314,6 +321,7 @@ final class ConsensusEffects implements Effects {
     public void store(Block block) {
         storedBytes += block.header().bodySize();
         journal.append(new Entry.Stored(block));
+        outbox.requireSync();
     }
 
     @Override
@@ -381,10 +389,12 @@ final class ConsensusEffects implements Effects {
         // The message to the observer must not keep the changed state until the end of the step.
         List<TransactionResult> results = execution.results();
         List<Event> events = execution.events();
-        outbox.afterSync(() -> observer.finalized(round, block, results, events, finalization));
+        outbox.afterStep(() -> observer.finalized(round, block, results, events, finalization));
     }
 
     private void begin(EpochStart start) {
+        // The node may now retire the key with which it would have to finalize that block again.
+        outbox.requireSync();
         // consensus.md, Parameters and upgrades: the state after an epoch's last block names the rules of the next
         rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), genesis);
         sets = sets.with(start.epoch(), start.set(), rules.parameters().limits());

@@ -7,10 +7,14 @@ import io.quorate.protocol.types.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Buffers the messages of a step until its changes are durable, so that nothing is sent before it is persisted. */
+/**
+ * Buffers the messages of a step until its changes are durable, so that nothing is sent before it is persisted. It also
+ * knows whether the step needs a sync at all. See consensus.md, Persist before send.
+ */
 final class Outbox implements Network {
     private final Network network;
     private final List<Runnable> held = new ArrayList<>();
+    private boolean needsSync;
 
     Outbox(Network network) {
         this.network = network;
@@ -18,12 +22,19 @@ final class Outbox implements Network {
 
     @Override
     public void send(PeerId peer, Message message) {
+        // Any other message may show or rest on a finalization that is not durable yet.
+        needsSync |= !(message instanceof Message.TransactionsMessage);
+        held.add(() -> network.send(peer, message));
+    }
+
+    /** Sends another validator's vote or proposal, which rests on nothing that this replica holds. */
+    void forward(PeerId peer, Message message) {
         held.add(() -> network.send(peer, message));
     }
 
     @Override
     public void broadcast(Message message) {
-        held.add(() -> network.broadcast(message));
+        afterSync(() -> network.broadcast(message));
     }
 
     @Override
@@ -31,15 +42,34 @@ final class Outbox implements Network {
         held.add(() -> network.penalize(peer, peerFault, reason));
     }
 
-    /** Runs an action after the step's changes are durable. */
+    /** Runs an action after the whole journal is durable. */
     void afterSync(Runnable action) {
+        requireSync();
         held.add(action);
     }
 
-    /** Sends all messages and runs all actions, in order. Called when the step's changes are durable. */
+    /** Runs an action at the end of the step, when all entries of the journal but finalizations are durable. */
+    void afterStep(Runnable action) {
+        held.add(action);
+    }
+
+    /** Makes this step end with a sync. */
+    void requireSync() {
+        needsSync = true;
+    }
+
+    /** Whether the journal must be synced before {@link #release}. */
+    boolean needsSync() {
+        return needsSync;
+    }
+
+    /** Sends all messages and runs all actions, in order. */
     void release() {
-        List<Runnable> now = List.copyOf(held);
-        held.clear();
-        now.forEach(Runnable::run);
+        needsSync = false;
+        if (!held.isEmpty()) {
+            List<Runnable> now = List.copyOf(held);
+            held.clear();
+            network.batch(() -> now.forEach(Runnable::run));
+        }
     }
 }

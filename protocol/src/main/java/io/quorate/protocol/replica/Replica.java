@@ -52,7 +52,7 @@ import java.util.function.Supplier;
 /**
  * One replica: combines consensus, gossip and mempool into one deterministic state machine.
  *
- * <p>One thread owns it. At the end of a step, its changes are persisted with one sync, and only then its messages are
+ * <p>One thread owns it. At the end of a step, its changes are persisted with at most one sync, and only then its messages are
  * sent. An exception in a step is fatal: the replica must not be used any more.
  */
 public final class Replica implements Ingress.Knowledge {
@@ -278,6 +278,8 @@ public final class Replica implements Ingress.Knowledge {
         Message message = received.message();
         if (received.content() instanceof Content.NewVote fresh) {
             onVote(from, fresh.vote());
+        } else if (received.content() instanceof Content.SurplusVote surplus) {
+            onSurplusVote(from, surplus.vote());
         } else if (received.content() instanceof Content.NewProposal fresh) {
             onEntry(received, fresh.entry());
             onProposal(from, fresh.proposal());
@@ -321,8 +323,10 @@ public final class Replica implements Ingress.Knowledge {
     private void end() {
         useProvenBlocks();
         sendStatusToNewPeers();
-        pool.flush(consensus.state());
-        effects.sync(consensus.state());
+        pool.flush(consensus.state(), consensus.awaitsProposal());
+        if (outbox.needsSync()) {
+            effects.sync(consensus.state());
+        }
         outbox.release();
     }
 
@@ -411,7 +415,16 @@ public final class Replica implements Ingress.Knowledge {
             peers.recordOwnVote(from, vote.subject());
         });
         if (byAuthor) {
-            outbox.afterSync(() -> replicaPorts.observer().heard(vote));
+            outbox.afterStep(() -> replicaPorts.observer().heard(vote));
+        }
+    }
+
+    /** An unverified vote that the ingress expected to come after its quorum. If it does not, it is needed after all. */
+    private void onSurplusVote(PeerId from, Vote vote) {
+        if (holds(vote.subject())) {
+            onKnownVote(from, vote);
+        } else {
+            handle(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
         }
     }
 
@@ -453,6 +466,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void forward(PeerId from, Vote vote, Message message) {
+        boolean own = consensus.state().self().equals(Optional.of(vote.validator()));
         // network.md, Gossip: forwarded to peers that are not directly connected to its author
         for (PeerId peer :
                 peers.notConnectedTo(vote.validator(), set(), vote.subject().round())) {
@@ -460,7 +474,11 @@ public final class Replica implements Ingress.Knowledge {
             boolean silent =
                     peers.status(peer).isEmpty() && peers.validator(peer, set()).isEmpty();
             if (!peer.equals(from) && !(silent && message instanceof Message.ProposalMessage)) {
-                outbox.send(peer, message);
+                if (own) {
+                    outbox.send(peer, message);
+                } else {
+                    outbox.forward(peer, message);
+                }
             }
         }
     }
@@ -574,7 +592,7 @@ public final class Replica implements Ingress.Knowledge {
                     .unsupported()
                     .map(reason -> new Application.Refusal(UPGRADE_REQUIRED, reason))
                     .or(() -> pool.add(transaction, Optional.empty(), consensus.state(), now));
-            outbox.afterSync(
+            outbox.afterStep(
                     () -> replicaPorts.observer().submitted(transaction.value().id(), refusal));
         }
         notifyPending();

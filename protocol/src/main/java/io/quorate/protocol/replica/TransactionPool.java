@@ -144,13 +144,19 @@ final class TransactionPool {
         return !waiting.isEmpty();
     }
 
-    /** Forwards the transactions that were added in this step. */
-    void flush(ConsensusState state) {
+    /**
+     * Forwards the transactions that were added in this step.
+     *
+     * @param pass whether they are passed to the leader too. For one that arrives after its block was notarized, that
+     *     would only cause an empty block (consensus.md, Idle)
+     */
+    void flush(ConsensusState state, boolean pass) {
         if (added.isEmpty()) {
             return;
         }
         ValidatorSet set = state.epoch().set();
-        Optional<PeerId> leader = peers.of(state.leader(), set).filter(peer -> !forwardedIn.equals(state.round()));
+        Optional<PeerId> leader =
+                peers.of(state.leader(), set).filter(peer -> pass && !forwardedIn.equals(state.round()));
         Map<PeerId, List<PeerId>> targets = new TreeMap<>();
         for (NewTransaction one : added) {
             one.from()

@@ -172,6 +172,7 @@ class LivenessTest {
         for (int view = 9_900; view > 100; view -= 20) {
             one.certify(nullifies(view), 1, 2, 3).certify(notarizes(view, view - 1, block), 1, 2, 3);
         }
+        one.journal.sync();
 
         assertThat(one.journalled(SigningJournal.Entry.Held.class)).isOne();
         assertThat(one.cast()).noneMatch(subject -> subject.view().number() < 10_000);

@@ -93,6 +93,7 @@ class LongStepTest {
         }
         assertThat(height(solo)).isEqualTo(BLOCKS);
 
+        solo.journal.sync();
         solo.store.losePower();
         solo.restart();
 

@@ -224,6 +224,17 @@ final class Solo implements Network {
         return this;
     }
 
+    /** Passes votes of their authors through the ingress, while the replica takes no step. */
+    Input[] ingress(Vote... votes) {
+        return Arrays.stream(votes)
+                .flatMap(vote ->
+                        ingress
+                                .orElseThrow()
+                                .receive(peer(vote.validator().number()), new Message.VoteMessage(vote))
+                                .stream())
+                .toArray(Input[]::new);
+    }
+
     Solo votes(Subject subject, int... validators) {
         for (int validator : validators) {
             from(validator, new Message.VoteMessage(chain.vote(validator, subject)));

@@ -60,6 +60,19 @@ class TransactionForwardingTest {
     }
 
     @Test
+    void aTransactionThatArrivesAfterItsBlockTriggersNoEmptyBlock() {
+        Solo solo = new Solo(chain, follower).start();
+        List<Transaction> late = List.of(transaction(solo, 1));
+        Block block = TestChain.holding(chain.block(chain.root, 1, 1_000), late, 1);
+        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), others(solo));
+
+        solo.from(leader, new Message.TransactionsMessage(Optional.empty(), late));
+
+        assertThat(solo.pooled).isEqualTo(late);
+        assertThat(sentTransactions(solo)).noneMatch(message -> message.round().isPresent());
+    }
+
+    @Test
     void theLeaderIsTriggeredOncePerView() {
         Solo solo = new Solo(chain, follower).start();
         submit(solo, 1);

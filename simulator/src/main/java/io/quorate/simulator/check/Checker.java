@@ -24,6 +24,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -373,6 +374,24 @@ public final class Checker {
         }
         nodes.get(node).reported = block.height();
         chain.finalized(node, block, results, agreementLost);
+    }
+
+    /** A node reports a final block. {@code lacking} describes what is missing on its disk for that. */
+    public void checkReportable(int node, Block block, Optional<String> lacking) {
+        lacking.ifPresent(what -> {
+            throw new Violation(
+                    Invariant.DURABILITY, "node " + node + " reported " + block + ", and its disk lacks " + what);
+        });
+    }
+
+    /**
+     * A node loses power while the finalizations above a height are not durable. It may start without those blocks. They
+     * stay in the checker's chain, so nothing else may become final in their place.
+     */
+    public void losesPower(int node, Height guaranteed) {
+        NodeRecord known = nodes.get(node);
+        known.reported = Collections.min(List.of(known.reported, guaranteed));
+        known.reportedBefore = Collections.min(List.of(known.reportedBefore, guaranteed));
     }
 
     /** A node starts with a block that was committed but never reported: the next of the chain. */

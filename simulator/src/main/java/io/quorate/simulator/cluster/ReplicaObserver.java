@@ -155,6 +155,11 @@ final class ReplicaObserver implements Observer {
         finalized = round;
         if (node.isHonest()) {
             world.checker().finalized(node.validator(), block, results);
+            world.checker()
+                    .checkReportable(
+                            node.validator(),
+                            block,
+                            node.prerequisites().lackingToReport(block, certificate, node::isOwn));
             world.addToFingerprint(node, block.id().hash().hashCode());
             world.progressCheck()
                     .ifPresent(progressCheck -> progressCheck.finalized(

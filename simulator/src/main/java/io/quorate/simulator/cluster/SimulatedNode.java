@@ -66,6 +66,7 @@ final class SimulatedNode {
     private final DamageableStore history = new DamageableStore(store);
     private final DeferredState deferredState;
     private final MemorySigningJournal journal;
+    private final VotePrerequisites prerequisites;
     private final Clock clock;
     private final Optional<ByzantineBehavior> byzantineBehavior;
     private final ResendCheck resendCheck;
@@ -117,7 +118,8 @@ final class SimulatedNode {
         this.resendCheck = new ResendCheck(journal);
         this.expectedEvidence = new ExpectedEvidence(world, this);
         this.lostVotes = new LostVotes(world, this);
-        this.connections = new Connections(world, this, new VotePrerequisites(journal, store), resendCheck, lostVotes);
+        this.prerequisites = new VotePrerequisites(journal, store);
+        this.connections = new Connections(world, this, prerequisites, resendCheck, lostVotes);
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
         this.inputs = new StepInputs(world, this);
         this.intake = new MessageIntake(world, this, connections, expectedEvidence, inputs);
@@ -298,6 +300,10 @@ final class SimulatedNode {
 
     MemorySigningJournal journal() {
         return journal;
+    }
+
+    VotePrerequisites prerequisites() {
+        return prerequisites;
     }
 
     /** The penalties on its chain. */
@@ -540,11 +546,12 @@ final class SimulatedNode {
 
     /** Copies the synced content of its disk. */
     DiskCopy copyDisk() {
+        Height reported = world.checker().reported(validator);
         return new DiskCopy(
                 journal.entries(),
                 store.beginning(),
                 store.copy(),
-                world.checker().reported(validator));
+                prerequisites.fallbackHeight().filter(reported::isAfter).orElse(reported));
     }
 
     /** Stops the node if it runs, and replaces its disk. */
@@ -595,6 +602,7 @@ final class SimulatedNode {
         replicaObserver.forgetStep();
         journal.crash(random.below(journal.unsynced() + 1));
         if (powerLoss) {
+            prerequisites.fallbackHeight().ifPresent(height -> world.checker().losesPower(validator, height));
             store.losePower(random.below(store.unsynced() + 1));
             deferredState.disk().losePower();
             sync.ifPresent(SimulatedSync::losePower);

@@ -5,13 +5,17 @@ import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +38,39 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
             case NULLIFY -> entry(vote.round());
             case NOTARIZE -> entry(vote.round()).or(() -> parent(vote)).or(() -> gap(vote));
         };
+    }
+
+    /** Describes what is missing on the disk to report a final block to clients, if something is. */
+    public Optional<String> lackingToReport(Block block, Optional<Certificate> finalization, Predicate<Vote> own) {
+        if (store.isDurable(block.id())) {
+            return Optional.empty();
+        }
+        if (journal.block(block.id()).isEmpty()) {
+            return Optional.of("the block");
+        }
+        return finalization.filter(certificate -> !isDecided(certificate.round())).stream()
+                .flatMap(certificate -> certificate.votes().stream())
+                .filter(vote -> own.test(vote) && !journal.isDurable(vote.subject()))
+                .findFirst()
+                .map(vote -> "its own vote of the finalization");
+    }
+
+    /**
+     * The height down to which a power loss may take the node. The blocks above it have finalizations of their own that
+     * are not durable yet. Empty if there are none: then the node may lose nothing that it reported.
+     */
+    public Optional<Height> fallbackHeight() {
+        Height height = store.height();
+        for (int left = store.unsynced(); left > 0 && awaitsSync(height); left--) {
+            height = new Height(height.number() - 1);
+        }
+        return Optional.of(height).filter(store.height()::isAfter);
+    }
+
+    private boolean awaitsSync(Height height) {
+        return store.finalization(height)
+                .filter(finalization -> !isDecided(finalization.round()))
+                .isPresent();
     }
 
     /** Whether the disk has a finalization of this round or a later one. Certificates of such rounds may be dropped. */

@@ -34,6 +34,41 @@ class ClusterTest {
     }
 
     @Test
+    void aClientThatNeverPausesWaitsFourDelaysAndCausesNoEmptyBlock() {
+        Cluster cluster = new Cluster(Cluster.scenario(1, "50ms", 0, 100_000, 1, 1, 1, 1)).startAll();
+        cluster.runUntil(Duration.ofSeconds(10), () -> cluster.lowestHeight() == 3);
+
+        for (int i = 0; i < 20; i++) {
+            TransactionId transaction = cluster.submit(0);
+            cluster.runUntil(
+                    Duration.ofMillis(4 * 50),
+                    () -> cluster.node(0).store().locate(transaction).isPresent());
+        }
+
+        assertThat(cluster.height(0)).isEqualTo(3 + 20);
+    }
+
+    /** consensus.md, Persist before send. The node that answered never comes back. */
+    @Test
+    void anAcknowledgedTransactionSurvivesAPowerLossOfAllBeforeAnyFinalizationIsDurable() {
+        Cluster cluster = new Cluster(Cluster.scenario(1, "1..5ms", 0, 100_000, 1, 1, 1, 1)).startAll();
+        cluster.runUntil(Duration.ofSeconds(10), () -> cluster.lowestHeight() == 3);
+        TransactionId transaction = cluster.submit(0);
+        cluster.runUntil(
+                Duration.ofSeconds(1),
+                () -> cluster.node(0).store().locate(transaction).isPresent());
+        assertThat(cluster.node(0).prerequisites().fallbackHeight()).isPresent();
+
+        for (SimulatedNode node : cluster.world.machines()) {
+            node.replaceDisk(Duration.ofDays(1), "loses all that was not synced", node.copyDisk());
+        }
+        cluster.start(1, 2, 3);
+
+        assertThat(cluster.lowestHeight()).isEqualTo(3);
+        cluster.runUntil(Duration.ofSeconds(10), () -> cluster.isFinal(transaction));
+    }
+
+    @Test
     void twoOfThreeFinalizeAndTheThirdCatchesUp() {
         Cluster cluster = new Cluster(2, 1, 1, 1).start(0, 1);
         cluster.runUntil(Duration.ofMinutes(2), () -> cluster.lowestHeight() >= 60);

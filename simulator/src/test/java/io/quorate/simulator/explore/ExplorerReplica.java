@@ -189,6 +189,7 @@ final class ExplorerReplica implements Network, Observer {
         disk.recover();
         journal.crash(diskRemains.journal ? journal.unsynced() : 0);
         if (!diskRemains.store) {
+            votePrerequisites.fallbackHeight().ifPresent(height -> checker.losesPower(validator, height));
             store.losePower();
         }
         armed.clear();

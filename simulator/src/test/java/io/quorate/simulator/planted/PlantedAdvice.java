@@ -92,6 +92,16 @@ final class PlantedAdvice {
         }
     }
 
+    static final class RunsAtOnce {
+        private RunsAtOnce() {}
+
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean enter(@Advice.Argument(0) Runnable action) {
+            action.run();
+            return true;
+        }
+    }
+
     static final class NoVotes {
         private NoVotes() {}
 

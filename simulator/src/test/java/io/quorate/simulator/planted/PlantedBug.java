@@ -30,6 +30,9 @@ public enum PlantedBug {
     SENT_BEFORE_SYNC(
             "votes are sent before the sync of the journal",
             advise("protocol.replica.Outbox", "broadcast", PlantedAdvice.AtOnce.class)),
+    ANSWERED_BEFORE_SYNC(
+            "a client is answered before the node's own finalize vote is durable",
+            advise("protocol.replica.Outbox", "afterStep", PlantedAdvice.RunsAtOnce.class)),
     VOTES_FORGOTTEN(
             "a restart forgets what was signed",
             advise("protocol.replica.Replica", "restore", PlantedAdvice.NoVotes.class)),

@@ -45,6 +45,7 @@ class PlantedBugsTest {
             entry(PlantedBug.QUORUM_BY_COUNT, new Catch(Invariant.QUORUM, 1)),
             entry(PlantedBug.NO_SYNC, new Catch(Invariant.PERSIST_BEFORE_SEND, 0)),
             entry(PlantedBug.SENT_BEFORE_SYNC, new Catch(Invariant.PERSIST_BEFORE_SEND, 0)),
+            entry(PlantedBug.ANSWERED_BEFORE_SYNC, new Catch(Invariant.DURABILITY, 0)),
             entry(PlantedBug.VOTES_FORGOTTEN, new Catch(Invariant.RETRANSMISSION, 1)),
             entry(PlantedBug.CERTIFICATES_FORGOTTEN, new Catch(Invariant.DURABILITY, 20)),
             entry(PlantedBug.BLOCKS_FORGOTTEN, new Catch(Invariant.DURABILITY, 20)),

@@ -1,0 +1,93 @@
+package io.quorate.protocol.ingress;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.Vote;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Predicts which votes the replica will not need. The votes of a view arrive together, so most are verified before the
+ * replica has formed their certificate. This class counts the verified ones, and assumes that the replica votes alike.
+ * See consensus.md, Evidence.
+ *
+ * <p>A wrong prediction only moves a signature check to the replica's thread: once for each subject and validator, and
+ * only for subjects that an honest validator signed. Thread-safe.
+ */
+final class ExpectedQuorums {
+    /** Beyond this number the subject that was seen first is forgotten, and its further votes are verified. */
+    private static final int MAX_SUBJECTS = 256;
+
+    private final Predicate<PublicKey> own;
+    private final Ingress.Knowledge replica;
+    private final Map<Subject, Voters> subjects = new LinkedHashMap<>();
+
+    private static final class Voters {
+        private final ValidatorSet set;
+        private Signers verified;
+        private Signers skipped;
+
+        Voters(ValidatorSet set) {
+            this.set = set;
+            this.verified = Signers.none(set.size());
+            this.skipped = verified;
+        }
+    }
+
+    /** The replica's index in the set of {@link #selfEpoch}. */
+    private Optional<ValidatorIndex> self = Optional.empty();
+
+    private Epoch selfEpoch = Epoch.ZERO;
+
+    ExpectedQuorums(Predicate<PublicKey> own, Ingress.Knowledge replica) {
+        this.own = own;
+        this.replica = replica;
+    }
+
+    /** Counts a verified vote that goes to the replica, if that accepts votes of its round. */
+    synchronized void add(Vote vote, EpochSets sets) {
+        Round round = vote.subject().round();
+        if (replica.leader(round).isEmpty()) {
+            return;
+        }
+        ValidatorSet set = sets.get(round.epoch()).orElseThrow();
+        if (!round.epoch().equals(selfEpoch)) {
+            subjects.clear();
+            selfEpoch = round.epoch();
+            self = set.indexes().stream()
+                    .filter(index -> own.test(set.get(index).key()))
+                    .findFirst();
+        }
+        Voters voters = subjects.computeIfAbsent(vote.subject(), subject -> new Voters(set));
+        voters.verified = voters.verified.with(vote.validator());
+        if (subjects.size() > MAX_SUBJECTS) {
+            subjects.remove(subjects.keySet().iterator().next());
+        }
+    }
+
+    /** Whether a vote goes to the replica unverified. True at most once for a subject and a validator. */
+    synchronized boolean trySkip(Vote vote) {
+        Voters voters = subjects.get(vote.subject());
+        if (voters == null
+                || !voters.set.contains(vote.validator())
+                || voters.verified.contains(vote.validator())
+                || voters.skipped.contains(vote.validator())
+                || !expectsQuorum(voters.set, voters.verified)) {
+            return false;
+        }
+        voters.skipped = voters.skipped.with(vote.validator());
+        return true;
+    }
+
+    private boolean expectsQuorum(ValidatorSet set, Signers verified) {
+        return set.isQuorum(self.map(verified::with).orElse(verified))
+                && set.powerOf(verified).compareTo(set.total().toleratedByzantine()) > 0;
+    }
+}

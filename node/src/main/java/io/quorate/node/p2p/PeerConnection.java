@@ -256,11 +256,22 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     /** Queues a message. Any thread. */
     void send(MessageKind kind, byte[] bytes) {
+        send(kind, bytes, Optional.empty());
+    }
+
+    /** The same within a batch, if there is one. What fills a write does not wait for the end of the batch. */
+    void send(MessageKind kind, byte[] bytes, Optional<SendBatch> batch) {
         if (closing && successor == null) {
             return;
         }
         switch (queue.offer(kind, bytes)) {
-            case QUEUED -> wake();
+            case QUEUED -> {
+                if (batch.isEmpty() || queue.bytes() >= FLUSH_BYTES) {
+                    wake();
+                } else {
+                    batch.get().add(channel.eventLoop(), this);
+                }
+            }
             case DROPPED -> {}
             case OVERFLOW -> disconnect("its send queue of votes is full");
         }
@@ -380,12 +391,18 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     private void wake() {
-        if (drainScheduled.compareAndSet(false, true)) {
+        if (claimDrain()) {
             channel.eventLoop().execute(this::drain);
         }
     }
 
-    private void drain() {
+    /** Whether the caller has to schedule {@link #drain}; false if that is scheduled already. Any thread. */
+    boolean claimDrain() {
+        return drainScheduled.compareAndSet(false, true);
+    }
+
+    /** Writes queued messages. Event loop only. */
+    void drain() {
         drainScheduled.set(false);
         PeerConnection other = successor;
         if (other != null) {
@@ -565,6 +582,11 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        fail(cause);
+    }
+
+    /** Ends the connection after an error. */
+    void fail(Throwable cause) {
         if (cause instanceof PeerFaultException) {
             fault(PeerFault.MALFORMED, String.valueOf(cause.getMessage()));
         } else if (cause instanceof java.io.IOException || cause instanceof io.netty.handler.codec.DecoderException) {

@@ -71,6 +71,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     private final PeerBook book;
     private final PeerTable peerTable;
     private final Reputation reputation;
+    private final ThreadLocal<Optional<SendBatch>> batches = ThreadLocal.withInitial(Optional::empty);
     private Optional<PeerFiles> files = Optional.empty();
     private volatile @Nullable Connector connector;
     private volatile @Nullable Encoded lastEncoded;
@@ -127,7 +128,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         peerTable
                 .find(peer)
                 .filter(connection -> connection.decision().sends(message))
-                .ifPresent(connection -> connection.send(MessageKind.of(message), encoded(message)));
+                .ifPresent(connection -> connection.send(MessageKind.of(message), encoded(message), batches.get()));
     }
 
     /** Encodes a message. Caches the last result, because a message often goes to several peers in turn. */
@@ -151,8 +152,20 @@ public final class PeerNetwork implements Network, AutoCloseable {
         byte[] bytes = codec.encode(message);
         for (PeerConnection connection : connections) {
             if (connection.decision().sends(message)) {
-                connection.send(kind, bytes);
+                connection.send(kind, bytes, batches.get());
             }
+        }
+    }
+
+    @Override
+    public void batch(Runnable sends) {
+        SendBatch batch = new SendBatch();
+        batches.set(Optional.of(batch));
+        try {
+            sends.run();
+        } finally {
+            batches.set(Optional.empty());
+            batch.flush();
         }
     }
 

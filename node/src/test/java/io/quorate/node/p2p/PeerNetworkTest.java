@@ -46,6 +46,32 @@ class PeerNetworkTest {
     }
 
     @Test
+    void theMessagesOfABatchWaitForItsEndUnlessTheyFillAWrite() throws IOException {
+        try (TestPeer alice = TestPeer.start(1);
+                TestPeer bob = TestPeer.start(2, config -> config.withBootnodes(List.of(alice.address())))) {
+            alice.awaitConnected(bob);
+            bob.awaitConnected(alice);
+
+            bob.network().batch(() -> {
+                bob.network().broadcast(REQUEST);
+                // Bob's event loop takes a turn.
+                alice.network().broadcast(REQUEST);
+                bob.await(Event.Received.class, received -> true);
+                assertThat(bob.network().traffic().out(MessageKind.BLOCK_REQUEST))
+                        .isZero();
+            });
+            alice.await(Event.Received.class, received -> true);
+
+            bob.network().batch(() -> {
+                for (int i = 0; i < 2_048; i++) {
+                    bob.network().send(alice.id(), REQUEST);
+                }
+                alice.await(Event.Received.class, received -> true);
+            });
+        }
+    }
+
+    @Test
     void fiveNodesThatKnowOneBootnodeFindEachOther() throws IOException {
         List<TestPeer> peers = new ArrayList<>();
         try {

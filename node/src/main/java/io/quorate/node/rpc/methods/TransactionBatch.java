@@ -25,7 +25,8 @@ final class TransactionBatch {
     /**
      * Submits the collected transactions. Never throws: exceptions complete the affected futures.
      *
-     * @param executor completes all futures in one task
+     * @param executor completes all futures in one task, unless all transactions were accepted: then the calls only
+     *     go on waiting or give a short answer, which is not worth waking a thread
      */
     void sendTo(NodeService node, Executor executor) {
         if (transactions.isEmpty()) {
@@ -34,7 +35,15 @@ final class TransactionBatch {
         try {
             List<CompletableFuture<Optional<Refusal>>> submitted = node.submit(List.copyOf(transactions));
             var unused = CompletableFuture.allOf(submitted.toArray(CompletableFuture<?>[]::new))
-                    .whenCompleteAsync((all, fault) -> answer(submitted), executor);
+                    .whenComplete((all, fault) -> {
+                        if (fault == null
+                                && submitted.stream()
+                                        .allMatch(each -> each.join().isEmpty())) {
+                            answer(submitted);
+                        } else {
+                            executor.execute(() -> answer(submitted));
+                        }
+                    });
         } catch (RuntimeException | Error fault) {
             answers.forEach(answer -> answer.completeExceptionally(fault));
         }

@@ -147,7 +147,7 @@ final class TransactionSubmitter {
         }
     }
 
-    /** Submits a batch. Its completions run on an RPC thread. */
+    /** Submits a batch. Refusals are handled on an RPC thread. */
     void submit(TransactionBatch batch) {
         batch.sendTo(node, workers::finish);
     }

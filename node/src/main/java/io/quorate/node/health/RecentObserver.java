@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 
 /**
- * Records recent events of the replica and returns them as {@link RecentViews}. The replica's thread writes to ring
+ * Records recent events of the replica and returns them as {@link RecentViews}. One thread at a time writes to ring
  * buffers without waiting for readers; any thread reads.
  */
 public final class RecentObserver implements Observer {
@@ -47,7 +47,7 @@ public final class RecentObserver implements Observer {
     private final ConcurrentSkipListMap<ValidatorIndex, SeenVote> votes = new ConcurrentSkipListMap<>();
 
     private Epoch newest = Round.GENESIS.epoch();
-    /** When each proposal was first seen; the oldest is evicted first. Only the replica's thread uses this. */
+    /** When each proposal was first seen; the oldest is evicted first. Only the writer uses this. */
     private final Map<BlockId, Long> proposals = BoundedMap.fifo(MAX_PROPOSALS);
 
     private sealed interface Event {

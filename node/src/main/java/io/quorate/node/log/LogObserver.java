@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs consensus events for operators. A final block is one line; blocks within a tenth of a second share a line, so
- * that fast blocks neither flood the log nor slow the replica.
+ * that fast blocks do not flood the log.
  */
 public final class LogObserver implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.consensus");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Connects the node's parts to its metrics, by an observer and by wrappers that count and time. */
 public final class Instrumentation implements AutoCloseable {
@@ -49,8 +50,9 @@ public final class Instrumentation implements AutoCloseable {
         return metrics;
     }
 
-    public Observer observer() {
-        return new MetricsObserver(metrics, System::nanoTime, names);
+    /** An observer that takes the time of each event from {@code nanos}. */
+    public Observer observer(LongSupplier nanos) {
+        return new MetricsObserver(metrics, nanos, names);
     }
 
     /** Wraps the journal to time its syncs, and to show its writes in {@code pending}. */

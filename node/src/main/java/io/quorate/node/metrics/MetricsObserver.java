@@ -32,7 +32,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Updates {@link NodeMetrics} from the replica's events. Used by the replica's thread only. Keeps a bounded number of rounds,
+ * Updates {@link NodeMetrics} from the replica's events. Not thread-safe. Keeps a bounded number of rounds,
  * proposals and transactions.
  */
 public final class MetricsObserver implements Observer {

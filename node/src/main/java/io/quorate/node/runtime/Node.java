@@ -79,6 +79,7 @@ public final class Node implements NodeService, AutoCloseable {
 
     /** The node's metrics in Prometheus' text format. */
     public String scrape() {
+        parts.reports.flush();
         return parts.instruments.metrics().scrape();
     }
 
@@ -142,6 +143,7 @@ public final class Node implements NodeService, AutoCloseable {
 
     @Override
     public RecentViews recent(int rounds) {
+        parts.reports.flush();
         return parts.recent.recent(rounds);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.protocol.ingress.MessageFootprint;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
@@ -7,6 +8,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -30,6 +32,7 @@ import org.slf4j.event.Level;
 final class Observers implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
+    private final ReportQueue queue;
     private final List<Observer> reporting;
     private final List<Observer> essential;
 
@@ -37,16 +40,35 @@ final class Observers implements Observer {
     private final Set<String> failed = new HashSet<>();
 
     /**
-     * Forwards to the reporting observers first.
+     * Forwards to the reporting observers through {@code queue}, and to the essential ones at once.
      *
      * @param essential observers required for correctness; their exceptions stop the node
      */
-    Observers(List<Observer> reporting, List<Observer> essential) {
+    Observers(ReportQueue queue, List<Observer> reporting, List<Observer> essential) {
+        this.queue = queue;
         this.reporting = List.copyOf(reporting);
         this.essential = List.copyOf(essential);
     }
 
     private void forEach(Consumer<Observer> event) {
+        forEach(0, event);
+    }
+
+    /** Forwards an event whose data takes this many bytes. */
+    private void forEach(long bytes, Consumer<Observer> event) {
+        queue.add(bytes, () -> report(event));
+        essential.forEach(event);
+    }
+
+    private static long bytes(Block block) {
+        return block.transactions().stream().mapToLong(Transaction::footprint).sum();
+    }
+
+    private static long bytes(Evidence evidence) {
+        return MessageFootprint.of(new Message.EvidenceMessage(evidence));
+    }
+
+    private void report(Consumer<Observer> event) {
         for (Observer observer : reporting) {
             try {
                 event.accept(observer);
@@ -57,7 +79,6 @@ final class Observers implements Observer {
                         .log("{} missed an event, which is a bug: please report it. The node keeps running", name);
             }
         }
-        essential.forEach(event);
     }
 
     @Override
@@ -67,27 +88,27 @@ final class Observers implements Observer {
 
     @Override
     public void proposed(Round round, ValidatorIndex leader, Block block) {
-        forEach(observer -> observer.proposed(round, leader, block));
+        forEach(bytes(block), observer -> observer.proposed(round, leader, block));
     }
 
     @Override
     public void cast(Vote vote) {
-        forEach(observer -> observer.cast(vote));
+        forEach(vote.signature().length(), observer -> observer.cast(vote));
     }
 
     @Override
     public void counted(Vote vote) {
-        forEach(observer -> observer.counted(vote));
+        forEach(vote.signature().length(), observer -> observer.counted(vote));
     }
 
     @Override
     public void heard(Vote vote) {
-        forEach(observer -> observer.heard(vote));
+        forEach(vote.signature().length(), observer -> observer.heard(vote));
     }
 
     @Override
     public void certified(Certificate certificate) {
-        forEach(observer -> observer.certified(certificate));
+        forEach(certificate.signatureBytes(), observer -> observer.certified(certificate));
     }
 
     @Override
@@ -97,7 +118,7 @@ final class Observers implements Observer {
 
     @Override
     public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
-        forEach(observer -> observer.invalid(round, leader, block, reason));
+        forEach(bytes(block), observer -> observer.invalid(round, leader, block, reason));
     }
 
     @Override
@@ -107,12 +128,12 @@ final class Observers implements Observer {
 
     @Override
     public void accused(Evidence evidence) {
-        forEach(observer -> observer.accused(evidence));
+        forEach(bytes(evidence), observer -> observer.accused(evidence));
     }
 
     @Override
     public void known(Evidence evidence) {
-        forEach(observer -> observer.known(evidence));
+        forEach(bytes(evidence), observer -> observer.known(evidence));
     }
 
     @Override
@@ -122,7 +143,10 @@ final class Observers implements Observer {
             List<TransactionResult> results,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
-        forEach(observer -> observer.finalized(round, block, results, events, certificate));
+        long bytes = bytes(block)
+                + results.stream().mapToLong(TransactionResult::footprint).sum()
+                + events.stream().mapToLong(Application.Event::footprint).sum();
+        forEach(bytes, observer -> observer.finalized(round, block, results, events, certificate));
     }
 
     @Override
@@ -142,6 +166,6 @@ final class Observers implements Observer {
 
     @Override
     public void pooled(Transaction transaction) {
-        forEach(observer -> observer.pooled(transaction));
+        forEach(transaction.footprint(), observer -> observer.pooled(transaction));
     }
 }

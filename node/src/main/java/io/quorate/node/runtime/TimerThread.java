@@ -1,6 +1,7 @@
 package io.quorate.node.runtime;
 
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,13 @@ record TimerThread(ScheduledExecutorService executor) implements AutoCloseable {
     void every(Duration delay, Runnable task) {
         var unused = executor.scheduleWithFixedDelay(
                 () -> run(task), delay.toMillis(), delay.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Runs each task once, after this delay. */
+    Executor delayed(Duration delay) {
+        return task -> {
+            var unused = executor.schedule(() -> run(task), delay.toMillis(), TimeUnit.MILLISECONDS);
+        };
     }
 
     private static void run(Runnable task) {

@@ -107,7 +107,8 @@ final class Wiring {
     private final SnapshotService snapshots;
 
     final ValidatorNames names;
-    final RecentObserver recent = new RecentObserver(System::nanoTime, InstantSource.system());
+    final ReportQueue reports;
+    final RecentObserver recent;
     final Termination termination = new Termination();
     final Inbox inbox = new Inbox();
 
@@ -149,13 +150,18 @@ final class Wiring {
         FileSigningJournal journal =
                 resources.add(FileSigningJournal.open(base, genesis.chain(), JournalLimits.DEFAULT));
         this.events = resources.add(TimerThread.named("events"));
+        this.reports = new ReportQueue(
+                resources.add(TimerThread.named("reports")).delayed(ReportQueue.DELAY),
+                System::nanoTime,
+                InstantSource.system());
+        this.recent = new RecentObserver(reports::nanos, reports::instant);
         this.names = new ValidatorNames(
                 genesis,
                 epoch -> BlockStore.ifReadable(() -> store.epoch(epoch)).map(BlockStore.EpochStart::set),
                 store::state);
         ValidatorActivity activity = new ValidatorActivity(
-                names, keys.validator()::holds, this::blockInterval, System::nanoTime, InstantSource.system());
-        this.lag = new ValidatorLag(names::set, ValidatorLag.THRESHOLD, System::nanoTime);
+                names, keys.validator()::holds, this::blockInterval, reports::nanos, reports::instant);
+        this.lag = new ValidatorLag(names::set, ValidatorLag.THRESHOLD, reports::nanos);
         this.instruments = resources.add(new Instrumentation(names, base.root()));
         SignatureScheme votes = instruments.counted(scheme);
         this.chain = loaded.create(votes, new ModuleErrorLog(System::nanoTime));
@@ -242,7 +248,8 @@ final class Wiring {
 
         TimerQueue timers = new TimerQueue(System::nanoTime);
         Observer observer = new Observers(
-                List.of(instruments.observer(), new LogObserver(names), recent, activity, lag),
+                resources.add(reports),
+                List.of(instruments.observer(reports::nanos), new LogObserver(names), recent, activity, lag),
                 List.of(certified, verifierPool, transactionIntake, backlog, finalityWaiters, termination));
         ReplicaConfig replicaConfig = new ReplicaConfig(genesis, mempool)
                 .withDoppelgangerCheck(config.voting().doppelgangerCheck())

@@ -112,6 +112,7 @@ final class ExplorerReplica implements Network, Observer {
                         this),
                 explorerChain.verifier);
         opened.start(clock);
+        journal.sync();
         reportCertificates();
         if (honest) {
             checker.restarted(validator, store.height());
@@ -134,6 +135,9 @@ final class ExplorerReplica implements Network, Observer {
 
     private void step(Input input) {
         replica.step(clock, List.of(input)::forEach);
+        // As if a status followed. Otherwise it would be part of the state whether each finalization is synced yet.
+        // A crash before this call loses a finalization whose block was reported.
+        journal.sync();
         reportCertificates();
     }
 

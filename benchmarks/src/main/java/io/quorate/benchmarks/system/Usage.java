@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.system;
 
-import java.nio.file.DirectoryStream;
-import java.nio.file.NoSuchFileException;
-import java.io.UncheckedIOException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -24,27 +24,27 @@ record Usage(double cpuMicros, double writtenBytes) {
                 .totalCpuDuration()
                 .orElseThrow(() -> new IOException("process " + process.pid() + " has ended"));
         return new Usage(cpu.toNanos() / 1e3, (double) writtenBytes(process.pid()));
-}
+    }
 
-/**
+    /**
      * Both of Linux's counters are too high. {@code wchar} includes sockets. {@code write_bytes} counts a whole folio of the
      * page cache for each write after a sync: 256 KiB for a vote in the journal, where the disk gets 4. No thread of a node
      * writes both sockets and files, so the lower one of each thread counts its files.
      */
-private static long writtenBytes(long pid) throws IOException {
-long sum = 0;
-try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid, "task"))) {
-for (Path thread : threads) {
-String io = "task/" + thread.getFileName() + "/io";
-try {
-sum += Math.min(procField(pid, io, "wchar"), procField(pid, io, "write_bytes"));
-} catch (NoSuchFileException | UncheckedIOException e) {
-// The thread has ended. Those that write the store and the journal never do.
-}
-}
-}
-return sum;
-}
+    private static long writtenBytes(long pid) throws IOException {
+        long sum = 0;
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid, "task"))) {
+            for (Path thread : threads) {
+                String io = "task/" + thread.getFileName() + "/io";
+                try {
+                    sum += Math.min(procField(pid, io, "wchar"), procField(pid, io, "write_bytes"));
+                } catch (NoSuchFileException | UncheckedIOException e) {
+                    // The thread has ended. Those that write the store and the journal never do.
+                }
+            }
+        }
+        return sum;
+    }
 
     /** A number in a file of {@code /proc/PID}. */
     static long procField(long pid, String file, String name) throws IOException {

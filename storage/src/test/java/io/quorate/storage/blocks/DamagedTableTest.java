@@ -1,12 +1,11 @@
 package io.quorate.storage.blocks;
 
-import io.quorate.protocol.types.Block;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.StoredSamples;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -68,24 +68,26 @@ class DamagedTableTest {
     }
 
     @ParameterizedTest
-@ValueSource(ints = {IN_FIRST_ENTRIES, IN_FOOTER})
-void checkpointsGoOnWithADamagedTransactionIndex(int offset) throws Exception {
-try (BasePath base = BasePath.open(directory)) {
-flip(writeHistory(base, Column.TRANSACTIONS), offset);
+    @ValueSource(ints = {IN_FIRST_ENTRIES, IN_FOOTER})
+    void checkpointsGoOnWithADamagedTransactionIndex(int offset) throws Exception {
+        try (BasePath base = BasePath.open(directory)) {
+            flip(writeHistory(base, Column.TRANSACTIONS), offset);
 
-try (RocksBlockStore store = open(base)) {
-for (int checkpoint = 0; checkpoint < 10; checkpoint++) {
-grow(store, 20);
-store.writeState();
-}
-Block block = store.head().orElseThrow().block();
-assertThat(block.transactions()).isNotEmpty().allMatch(each -> store.locate(each.id()).isPresent());
-}
-}
-}
+            try (RocksBlockStore store = open(base)) {
+                for (int checkpoint = 0; checkpoint < 10; checkpoint++) {
+                    grow(store, 20);
+                    store.writeState();
+                }
+                Block block = store.head().orElseThrow().block();
+                assertThat(block.transactions())
+                        .isNotEmpty()
+                        .allMatch(each -> store.locate(each.id()).isPresent());
+            }
+        }
+    }
 
-@Test
-void damageIsReportedAfterARestartUntilTheTableIsIntactAgain() throws Exception {
+    @Test
+    void damageIsReportedAfterARestartUntilTheTableIsIntactAgain() throws Exception {
         try (BasePath base = BasePath.open(directory)) {
             Path table = writeHistory(base, Column.BLOCKS);
             flip(table, IN_FIRST_ENTRIES);

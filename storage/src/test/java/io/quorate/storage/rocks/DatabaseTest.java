@@ -1,12 +1,12 @@
 package io.quorate.storage.rocks;
 
-import io.quorate.storage.files.DiskDirectory;
-import io.quorate.protocol.types.Height;
-import io.quorate.storage.Records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.protocol.checkpoint.StateDisk;
+import io.quorate.protocol.types.Height;
+import io.quorate.storage.Records;
+import io.quorate.storage.files.DiskDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -70,29 +70,30 @@ class DatabaseTest {
     }
 
     @Test
-void tablesOfBlocksAreNeverRewritten() throws IOException {
-Set<String> seen = new HashSet<>();
-// At 36 tables RocksDB blocks writes until it has compacted or moved some.
-int tables = 40;
-try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
-for (int height = 0; height < tables; height++) {
-try (Database.Changes changes = database.new Changes()) {
-changes.put(Column.BLOCKS, Records.key(new Height(height)), new byte[10_000]);
-changes.write();
-}
-database.flush();
-seen.addAll(tableNames());
-}
-}
+    void tablesOfBlocksAreNeverRewritten() throws IOException {
+        Set<String> seen = new HashSet<>();
+        // At 36 tables RocksDB blocks writes until it has compacted or moved some.
+        int tables = 40;
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
+            for (int height = 0; height < tables; height++) {
+                try (Database.Changes changes = database.new Changes()) {
+                    changes.put(Column.BLOCKS, Records.key(new Height(height)), new byte[10_000]);
+                    changes.write();
+                }
+                database.flush();
+                seen.addAll(tableNames());
+            }
+        }
 
-assertThat(tableNames()).hasSize(tables).containsExactlyInAnyOrderElementsOf(seen);
-}
+        assertThat(tableNames()).hasSize(tables).containsExactlyInAnyOrderElementsOf(seen);
+    }
 
-private List<String> tableNames() throws IOException {
-return new DiskDirectory(directory.resolve("db"), true).list().stream().filter(name -> name.endsWith(".sst")).toList();
-}
+    private List<String> tableNames() throws IOException {
+        return new DiskDirectory(directory.resolve("db"), true)
+                .list().stream().filter(name -> name.endsWith(".sst")).toList();
+    }
 
-private static long openTables(Path files) throws IOException {
+    private static long openTables(Path files) throws IOException {
         Set<Path> open = new HashSet<>();
         try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
             for (Path descriptor : descriptors) {

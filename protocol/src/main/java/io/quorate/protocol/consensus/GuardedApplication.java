@@ -13,7 +13,6 @@ import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * Wraps the application and turns its unexpected exceptions and errors, such as stack overflows, into an invalid block, so that a bug triggered by one

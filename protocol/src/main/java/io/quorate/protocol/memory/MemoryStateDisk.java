@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.rocksdb.Checkpoint;
 
 /**
  * The checkpoints of a {@link MemoryBlockStore}, and their log. A record of the log is durable exactly if its commit

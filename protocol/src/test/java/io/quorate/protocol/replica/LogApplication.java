@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * A minimal application: a log of transactions. Its state root is a hash chain over the ids of all transactions, each

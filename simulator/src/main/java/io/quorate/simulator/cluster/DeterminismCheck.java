@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * Compares each execution of a block with its first, on whichever node. Otherwise a module that is not deterministic would

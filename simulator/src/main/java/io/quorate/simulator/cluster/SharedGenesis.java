@@ -11,7 +11,6 @@ import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.parallel.Execution;
 
 /** The application of all nodes. Computes the state of the genesis block once, since it is the same for all of them. */
 public class SharedGenesis implements Application {

@@ -25,7 +25,6 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
-import org.rocksdb.Checkpoint;
 
 /**
  * Keeps checkpoints in the columns of the state and a {@link TreeStore}, and their log in {@link Column#RECENT}. If the tree is

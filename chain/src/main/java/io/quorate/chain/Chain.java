@@ -30,6 +30,7 @@ import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
@@ -80,6 +81,9 @@ public final class Chain implements Application {
 
     /** Refusal: this node lacks a module that is in force. */
     public static final String UNSUPPORTED = "UNSUPPORTED";
+
+    private static final Refusal INDEX_UNREADABLE = new Refusal(
+            "INTERNAL", "this node cannot read its transaction index: submit the transaction to another node");
 
     /** How much the clocks of nodes may differ from the time of blocks. */
     private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
@@ -224,9 +228,14 @@ public final class Chain implements Application {
             throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason);
         });
         Set<TransactionId> ids = new LinkedHashSet<>();
+        Set<TransactionId> unindexed = new LinkedHashSet<>();
         int accusations = 0;
         for (Transaction transaction : transactions) {
             Optional<Refusal> refusal = refuse(parent, context.time(), transaction);
+            if (refusal.equals(Optional.of(INDEX_UNREADABLE))) {
+                unindexed.add(transaction.id());
+                refusal = refuseSender(parent, transaction);
+            }
             if (refusal.isPresent()) {
                 return new Outcome.Invalid(refusal.get());
             }
@@ -239,6 +248,11 @@ public final class Chain implements Application {
                         TOO_MANY_ACCUSATIONS,
                         "more than " + MAX_ACCUSATIONS + " transactions of the block bring evidence"));
             }
+        }
+        Optional<TransactionId> replayed = TransactionWindow.findListed(parent, unindexed);
+        if (replayed.isPresent()) {
+            return new Outcome.Invalid(
+                    new Refusal(ALREADY_KNOWN, "transaction " + replayed.get() + " has executed before"));
         }
         BlockExecutor block = new BlockExecutor(parent, modules, context);
         for (Transaction transaction : transactions) {
@@ -270,8 +284,14 @@ public final class Chain implements Application {
                         || check(modules.newest(), transaction, operation -> {}).isPresent())) {
             return Optional.of(tooLong(transaction));
         }
-        if (TransactionWindow.contains(parent, transaction.id())) {
-            return Optional.of(new Refusal(ALREADY_KNOWN, transaction + " has executed before"));
+        try {
+            if (TransactionWindow.contains(parent, transaction.id())) {
+                return Optional.of(new Refusal(ALREADY_KNOWN, transaction + " has executed before"));
+            }
+        } catch (StorageException e) {
+            // Most of the index is history, whose damage must not stop the node. Only a block is worth a search of the
+            // leaves.
+            return Optional.of(INDEX_UNREADABLE);
         }
         return refuseSender(parent, transaction);
     }

@@ -8,9 +8,11 @@ import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.staking.Production;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.Space;
+import io.quorate.chain.window.TransactionWindow;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.MerkleState;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** ledger.md, Transactions: a transaction executes at most once, and only up to its expiry. */
@@ -200,7 +203,7 @@ class AtMostOnceTest {
     }
 
     @Test
-    void aReplayIsRefusedAlsoIfTheIndexIsUnreadable() {
+    void aNodeWithAnUnreadableIndexAdmitsNothingButJudgesBlocksAsOthersDo() {
         Transaction executed = chain.transaction(ANNA, OPERATION);
         chain.block(executed);
         ReadableState damaged = key -> {
@@ -210,10 +213,28 @@ class AtMostOnceTest {
             return chain.state().get(key);
         };
 
-        assertThat(chain.ledger().refuse(damaged, chain.time(), executed).map(Refusal::code))
-                .contains(Chain.ALREADY_KNOWN);
-        assertThat(chain.ledger().refuse(damaged, chain.time(), chain.transaction(ANNA, OPERATION)))
-                .isEmpty();
+        MerkleState state = MerkleState.of(damaged, chain.state().readTree(tree -> tree));
+        Transaction fresh = chain.transaction(ANNA, OPERATION);
+
+        assertThat(chain.ledger().refuse(state, chain.time(), fresh).map(Refusal::message))
+                .hasValueSatisfying(message -> assertThat(message).contains("another node"));
+        assertThat(chain.ledger().execute(state, chain.context(chain.time()), List.of(fresh)))
+                .isInstanceOf(Application.Execution.class);
+        assertThat(chain.ledger().execute(state, chain.context(chain.time()), List.of(fresh, executed)))
+                .isInstanceOfSatisfying(
+                        Application.Outcome.Invalid.class,
+                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Chain.ALREADY_KNOWN));
+    }
+
+    /** A pruning store drops it from the index. If it were not listed, a client would be told that it never executed. */
+    @Test
+    void anExpiredTransactionIsListedWhileALaterExpiryHoldsBackItsLeaf() {
+        Transaction brief = chain.transaction(ANNA, chain.time().plus(MINUTE), OPERATION);
+        chain.block(chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION), brief);
+        chain.block(chain.time().plus(MINUTE.multipliedBy(2)), List.of());
+
+        assertThat(TransactionWindow.findListed(chain.state(), Set.of(brief.id())))
+                .contains(brief.id());
     }
 
     private String refusal(BlockTime time, Transaction transaction) {

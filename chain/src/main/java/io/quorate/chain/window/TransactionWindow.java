@@ -9,7 +9,6 @@ import io.quorate.crypto.merkle.SparseMerkleSet;
 import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
-import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Remembers the ids of executed transactions until they expire, so that none is executed twice. See ledger.md,
@@ -46,13 +46,7 @@ public final class TransactionWindow {
 
     /** Whether a transaction was executed. If it has expired, the answer may be false although it was. */
     public static boolean contains(ReadableState state, TransactionId id) {
-        try {
-            return state.get(IndexedTransaction.key(id)).isPresent();
-        } catch (StorageException e) {
-            // Most of the index is history, whose damage must not stop the node. The store reports it.
-            Bounds bounds = Bounds.of(state);
-            return lists(state, id, bounds.known, bounds.next);
-        }
+        return state.get(IndexedTransaction.key(id)).isPresent();
     }
 
     /** Whether the state still lists every executed transaction that has this expiry. */
@@ -61,25 +55,22 @@ public final class TransactionWindow {
     }
 
     /**
-     * Whether the state lists a transaction that {@link #contains} may no longer find. Reads the ids of up to an hour, the
-     * newest first, which takes seconds on a busy chain.
+     * Finds one of some transactions in the leaves, without the index. Reads the ids of up to an hour, the newest first,
+     * which takes seconds on a busy chain.
      */
-    public static boolean listsExpired(ReadableState state, TransactionId id) {
+    public static Optional<TransactionId> findListed(ReadableState state, Set<TransactionId> ids) {
         Bounds bounds = Bounds.of(state);
-        return lists(state, id, bounds.first, bounds.known);
-    }
-
-    private static boolean lists(ReadableState state, TransactionId id, long from, long to) {
-        for (long number = to - 1; number >= from; number--) {
+        for (long number = bounds.next - 1; !ids.isEmpty() && number >= bounds.first; number--) {
             RecordReader leaf = leaf(state, number);
             leaf.number();
             while (leaf.remaining() > 0) {
-                if (leaf.hash().equals(id.hash())) {
-                    return true;
+                TransactionId id = new TransactionId(leaf.hash());
+                if (ids.contains(id)) {
+                    return Optional.of(id);
                 }
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     /** Retires expired leaves and adds the transactions of a block. */
@@ -130,7 +121,7 @@ public final class TransactionWindow {
         return ids;
     }
 
-    /** Skips expired leaves, up to the budget. Returns the first leaf whose ids the index must have. */
+    /** Skips expired leaves, up to the budget. Returns the first leaf that may have an unexpired id. */
     private static long retireExpired(Overlay overlay, Bounds bounds, BlockTime time, int transactions) {
         int budget = Math.addExact(PRUNED_IDS_PER_BLOCK, Math.multiplyExact(2, transactions));
         long known = bounds.known;
@@ -175,7 +166,7 @@ public final class TransactionWindow {
      * The bounds of the window.
      *
      * @param first the first leaf that still exists
-     * @param known the first leaf whose ids the index must have
+     * @param known the first leaf that may have an unexpired id
      * @param next the number of the next new leaf
      * @param open number of ids in the open period
      */

@@ -22,7 +22,7 @@ public final class MemoryState implements MerkleState {
 
     /** An empty state. */
     public MemoryState() {
-        this(Map.of(), Bucket.EMPTY);
+        this(Collections.emptyMap(), Bucket.EMPTY);
     }
 
     private MemoryState(Map<StateKey, byte[]> entries, TreeNode tree) {

@@ -44,7 +44,8 @@ public interface Application {
      * Whether a block of the given time on this state must not hold a transaction; returns the reason. This is so if
      * the transaction has expired, expires too far in the future, was executed already, or {@link #refuseSender} refuses it. {@code execute} returns
      * {@link Outcome.Invalid} exactly if this refuses one of the transactions, an id occurs twice, more than {@link
-     * #MAX_ACCUSATIONS} transactions hold evidence, or the work exceeds the application's limit.
+     * #MAX_ACCUSATIONS} transactions hold evidence, or the work exceeds the application's limit. A node that cannot read its
+     * transaction index may refuse more here, but not in {@code execute}.
      */
     Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction);
 

@@ -97,6 +97,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** The space of pruned blocks has been reclaimed below this height. */
     private Height reclaimed;
 
+    /** The oldest height when this process last pruned the transaction index. */
+    private Height indexPruned = Height.ZERO;
+
     private volatile Optional<Removed> unreclaimed;
 
     /** Pruned blocks whose space can be reclaimed once no database snapshot references them. */
@@ -504,6 +507,11 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      * #canReclaimSpace} says so.
      */
     public void reclaimSpace() {
+        if (oldest.isAfter(indexPruned)) {
+            // Before the wait for open views, which hold these entries too.
+            pruneIndex();
+            indexPruned = oldest;
+        }
         Removed removed = unreclaimed.orElseGet(() -> new Removed(oldest, database.whenViewsClosed()));
         if (removed.unreferenced().getAsBoolean()) {
             reclaim(removed.below());
@@ -527,10 +535,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     private void reclaim(Height end) {
-        // Read first: the checkpoint makes this block durable, so what has expired by its time never executes again.
-        BlockTime now = head.map(last -> last.block().header().time()).orElse(BlockTime.EPOCH);
         recent.checkpoint();
-        pruneIndex(now);
         database.flush();
         boolean whole = true;
         for (Column column : BY_HEIGHT) {
@@ -550,7 +555,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /** Drops the expired transactions of pruned blocks. The others still protect against replays. */
-    private void pruneIndex(BlockTime now) {
+    private void pruneIndex() {
+        // Read first: the checkpoint makes this block durable, so what has expired by its time never executes again.
+        BlockTime now = head.map(last -> last.block().header().time()).orElse(BlockTime.EPOCH);
+        recent.checkpoint();
         try {
             Iterator<Database.Entry> entries = database.scan(Column.TRANSACTIONS, new byte[0], LAST_HASH);
             while (entries.hasNext()) {

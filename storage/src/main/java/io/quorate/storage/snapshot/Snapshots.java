@@ -33,6 +33,9 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
     private static final String UNFINISHED = "unfinished";
     private static final int MAX_ATTEMPTS = 5;
 
+    /** A new copy has only a few blocks to replay, and must not take the direct memory of the running store. */
+    private static final RocksLimits CHECK_LIMITS = new RocksLimits(8L << 20, 4L << 20, 1 << 10, 64);
+
     /** A new snapshot with its newest block. */
     public record Taken(Path path, Head head) {}
 
@@ -83,7 +86,7 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
             store.writeState();
             store.checkpoint(target);
             try (BasePath opened = BasePath.open(target);
-                    RocksBlockStore copy = RocksBlockStore.open(opened, chain, RocksLimits.SMALL)) {
+                    RocksBlockStore copy = RocksBlockStore.open(opened, chain, CHECK_LIMITS)) {
                 Head head = copy.head()
                         .orElseThrow(
                                 () -> new StorageException("cannot create a snapshot: the chain has no blocks yet"));

@@ -29,7 +29,7 @@ final class ChunkPool {
 
     /** A chunk of at least this size, with any content. Chunks above the usual size or the limit are on the heap. */
     synchronized ByteBuffer take(int bytes) {
-        if (bytes > CHUNK_BYTES || (free.isEmpty() && unallocated <= 0)) {
+        if (bytes > CHUNK_BYTES || (free.isEmpty() && unallocated < CHUNK_BYTES)) {
             return ByteBuffer.allocate(Math.max(bytes, CHUNK_BYTES));
         }
         return free.isEmpty() ? allocate() : free.pop();

@@ -6,7 +6,6 @@ import io.quorate.storage.files.FileDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -53,7 +52,9 @@ final class LeafSorter {
 
     private static void drain(ByteBuffer run, List<LeafChange> leaves) {
         for (int at = 0; at < run.position(); at += Bucket.LEAF_BYTES) {
-            leaves.add(new LeafChange(Arrays.copyOfRange(run.array(), at, at + Bucket.LEAF_BYTES)));
+            byte[] leaf = new byte[Bucket.LEAF_BYTES];
+            run.get(at, leaf);
+            leaves.add(new LeafChange(leaf));
         }
     }
 }

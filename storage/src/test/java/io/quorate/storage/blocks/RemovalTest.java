@@ -104,6 +104,7 @@ class RemovalTest {
             commits.subList(0, 101).forEach(commit -> assertIndexed(store, commit, true));
 
             store.commit(commits.get(101));
+            store.pruneBlocks(new Height(60), 1_000);
             store.reclaimSpace();
             commits.forEach(commit -> assertIndexed(
                     store, commit, store.block(commit.block().height()).isPresent()));

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -106,7 +107,7 @@ final class TransactionLookup {
                     .asException();
         }
         try {
-            return TransactionWindow.listsExpired(state, id);
+            return TransactionWindow.findListed(state, Set.of(id)).isPresent();
         } finally {
             scanPermit.release();
         }

@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.protocol.port.StateKey;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -120,7 +121,7 @@ class AtMostOnceTest {
         PutValue put = new PutValue("k", Bytes.ofText("v"), Optional.empty());
         chain.succeed(ANNA, put);
         expireAll();
-        int atRest = withoutPages();
+        int atRest = provenEntries();
 
         int most = 0;
         int known = 0;
@@ -130,7 +131,7 @@ class AtMostOnceTest {
                 transactions.add(chain.transaction(ANNA, chain.time().plus(MINUTE), put));
             }
             chain.block(chain.time().plus(MINUTE), transactions);
-            most = Math.max(most, withoutPages());
+            most = Math.max(most, provenEntries());
             known = Math.max(known, chain.known());
         }
         assertThat(known).isLessThanOrEqualTo(2 * 5);
@@ -138,7 +139,7 @@ class AtMostOnceTest {
         assertThat(most).as("one leaf per block").isLessThan(atRest + leaves + known + 1);
 
         expireAll();
-        assertThat(withoutPages()).isEqualTo(atRest);
+        assertThat(provenEntries()).isEqualTo(atRest);
     }
 
     /** Lets more time pass than any entry of the window is kept. */
@@ -249,7 +250,8 @@ class AtMostOnceTest {
         return outcome instanceof Outcome.Invalid invalid ? invalid.refusal().code() : "valid";
     }
 
-    private int withoutPages() {
-        return chain.entries().tailMap(DerivedEntries.FIRST).size();
+    /** The store prunes the index: see its {@code RemovalTest}. */
+private int provenEntries() {
+return (int) chain.entries().keySet().stream().filter(StateKey::isProven).count();
     }
 }

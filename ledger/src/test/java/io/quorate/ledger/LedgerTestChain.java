@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.Chain;
@@ -264,4 +265,9 @@ final class LedgerTestChain {
     private void store(StateChanges changes) {
         entries.apply(changes);
     }
+
+/** Writes or deletes an entry without a block. */
+void set(StateKey key, Optional<byte[]> value) {
+store(StateChanges.of(entries, Map.of(key, value)));
+}
 }

@@ -311,9 +311,10 @@ class NamesTest {
         chain = chain(LedgerTerms.DEFAULT, Access.OPEN);
         // The guest writes while the state has no such member yet.
         StateKey entry = TableKeys.of(Members.MEMBERS, "bob");
-        byte[] member = chain.entries().remove(entry);
+        byte[] member = chain.entries().get(entry);
+chain.set(entry, Optional.empty());
         succeed(GUEST, put("bob/a", "guest"), put("bob/b", "guest"));
-        chain.entries().put(entry, member);
+        chain.set(entry, Optional.of(member));
 
         assertThat(chain.fail(GUEST, put("bob/a", "again"))).isEqualTo(NOT_OWNER);
         succeed(BOB, put("bob/a", "v"), delete("bob/b"));

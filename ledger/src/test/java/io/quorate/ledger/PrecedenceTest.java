@@ -119,10 +119,9 @@ class PrecedenceTest {
         void fill() {
             QuorumProto.Usage used = new TableReader(chain.state()).getOrDefault(QuorumTables.USAGE, BEN.toHex());
             // Only the quota is tested here, so the usage is set rather than spent.
-            chain.entries()
-                    .put(
+            chain.set(
                             TableKeys.of(QuorumTables.USAGE, BEN.toHex()),
-                            used.toBuilder().setBytes(LIMITS.bytes()).build().toByteArray());
+                            Optional.of(used.toBuilder().setBytes(LIMITS.bytes()).build().toByteArray()));
         }
 
         /** Uses up Ben's limit of open decisions. */

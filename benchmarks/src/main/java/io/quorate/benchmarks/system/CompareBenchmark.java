@@ -42,7 +42,7 @@ public final class CompareBenchmark implements Callable<Integer> {
     }
 
     /** What one validator of each build has used for a number of transactions. */
-    private record Cost(Usage own, Usage others, long transactions) {
+    private record Cost(ProcessUsage own, ProcessUsage others, long transactions) {
         Cost plus(Cost more) {
             return new Cost(own.plus(more.own), others.plus(more.others), transactions + more.transactions);
         }
@@ -113,7 +113,7 @@ public final class CompareBenchmark implements Callable<Integer> {
                     report(
                             "600 clients: CPU a transaction, us",
                             measure(mixed, duration, MANY_CLIENTS),
-                            Usage::cpuMicros,
+                            ProcessUsage::cpuMicros,
                             1);
                 }
             }
@@ -135,7 +135,7 @@ public final class CompareBenchmark implements Callable<Integer> {
     }
 
     private void operations(MeasuredCluster mixed) throws IOException, InterruptedException {
-        Cost total = new Cost(Usage.NONE, Usage.NONE, 0);
+        Cost total = new Cost(ProcessUsage.NONE, ProcessUsage.NONE, 0);
         for (int run = 0; run < runs; run++) {
             Cost cost = measure(mixed, duration.multipliedBy(2), NEW_KEYS);
             reportOperations("16 operations", cost);
@@ -146,16 +146,16 @@ public final class CompareBenchmark implements Callable<Integer> {
     }
 
     private void reportOperations(String name, Cost cost) {
-        report(name + ": CPU an operation, us", cost, Usage::cpuMicros, OPERATIONS_PER_TRANSACTION);
-        report(name + ": bytes written an operation", cost, Usage::writtenBytes, OPERATIONS_PER_TRANSACTION);
+        report(name + ": CPU an operation, us", cost, ProcessUsage::cpuMicros, OPERATIONS_PER_TRANSACTION);
+        report(name + ": bytes written an operation", cost, ProcessUsage::writtenBytes, OPERATIONS_PER_TRANSACTION);
     }
 
     /** The clients are spread evenly over the validators, whose builds alternate. */
     private static Cost measure(MeasuredCluster mixed, Duration time, String[] options)
             throws IOException, InterruptedException {
         mixed.awaitCaughtUp();
-        Usage own = mixed.meanUsage(0, 2);
-        Usage others = mixed.meanUsage(1, 3);
+        ProcessUsage own = mixed.meanUsage(0, 2);
+        ProcessUsage others = mixed.meanUsage(1, 3);
         Load load = mixed.load(Duration.ZERO, time, options);
         mixed.awaitCaughtUp();
         progress(mixed, load);
@@ -190,7 +190,7 @@ public final class CompareBenchmark implements Callable<Integer> {
                 mixed.keys()));
     }
 
-    private void report(String figure, Cost cost, ToDoubleFunction<Usage> part, int unitsPerTransaction) {
+    private void report(String figure, Cost cost, ToDoubleFunction<ProcessUsage> part, int unitsPerTransaction) {
         long units = cost.transactions() * unitsPerTransaction;
         report(
                 figure,

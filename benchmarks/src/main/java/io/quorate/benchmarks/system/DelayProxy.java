@@ -26,7 +26,7 @@ final class DelayProxy implements AutoCloseable {
 
     private final ServerSocket server;
     private final int target;
-    private final Duration delay;
+    private volatile Duration delay;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger connections = new AtomicInteger();
 
@@ -132,4 +132,9 @@ final class DelayProxy implements AutoCloseable {
         server.close();
         threads.shutdownNow();
     }
+
+/** Changes the delay of the bytes that arrive from now on. */
+void setDelay(Duration next) {
+delay = next;
+}
 }

@@ -26,8 +26,8 @@ public final class LinksBenchmark implements Callable<Integer> {
     @Option(
             names = "--warmup",
             paramLabel = "SECONDS",
-            description = "Load on each new network before it is measured. Default: 15.")
-    private Duration warmup = Duration.ofSeconds(15);
+            description = "Load on each new network before it is measured. Default: 60.")
+    private Duration warmup = Duration.ofSeconds(60);
 
     @Option(names = "--duration", paramLabel = "SECONDS", description = "Length of a run. Default: 8.")
     private Duration duration = Duration.ofSeconds(8);
@@ -52,8 +52,10 @@ public final class LinksBenchmark implements Callable<Integer> {
         try (MeasuredCluster cluster = MeasuredCluster.of(
                 ClusterPlan.of(build, MeasuredCluster.CHAIN).withLinkDelay(Duration.ofMillis(delayMillis)))) {
             cluster.start();
-            // One client makes too few transactions for Java to compile their code.
-            cluster.warmUp(warmup, "--clients", "32");
+            // Slow links make too few blocks for Java to compile their code.
+cluster.setLinkDelay(Duration.ZERO);
+cluster.warmUp(warmup);
+cluster.setLinkDelay(Duration.ofMillis(delayMillis));
             cluster.awaitProxiedLinks();
             for (int run = 0; run < runs; run++) {
                 Load load = cluster.load(Duration.ofSeconds(1), duration);

@@ -45,7 +45,7 @@ final class MeasuredCluster implements AutoCloseable {
     /** Below those that the system gives to clients: a validator must find its port free when it starts again. */
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(20_000);
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int LOG_LINES = 30;
 
     /** The chain, unless another one is chosen. */
@@ -145,7 +145,12 @@ final class MeasuredCluster implements AutoCloseable {
         }
     }
 
-    /** Two nodes keep one connection. So none bypasses the proxies if these carry one for each pair. */
+    /** Changes the delay of the links of a plan that has one. */
+void setLinkDelay(Duration delay) {
+proxies.forEach(proxy -> proxy.setDelay(delay));
+}
+
+/** Two nodes keep one connection. So none bypasses the proxies if these carry one for each pair. */
     void awaitProxiedLinks() throws IOException, InterruptedException {
         await(
                 0,
@@ -448,14 +453,14 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     static long residentMegabytes(long pid) throws IOException {
-        return Usage.procField(pid, "status", "VmRSS") * 1024 / 1_000_000;
+        return ProcessUsage.procField(pid, "status", "VmRSS") * 1024 / 1_000_000;
     }
 
     /** What these validators have used since their start, on average. */
-    Usage meanUsage(int... indexes) throws IOException {
-        Usage sum = Usage.NONE;
+    ProcessUsage meanUsage(int... indexes) throws IOException {
+        ProcessUsage sum = ProcessUsage.NONE;
         for (int index : indexes) {
-            sum = sum.plus(Usage.of(validators[index].toHandle()));
+            sum = sum.plus(ProcessUsage.of(validators[index].toHandle()));
         }
         return sum.per(indexes.length);
     }

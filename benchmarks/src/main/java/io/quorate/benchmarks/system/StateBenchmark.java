@@ -64,7 +64,9 @@ public final class StateBenchmark implements Runnable {
     /** Operations in a transaction between the measurements. A block of these stays below the work limit. */
     private static final int FILL_OPERATIONS = 16;
 
-    private static final long WARMUP = 100_000;
+    /** Enough keys for Java to compile the code of checkpoints too. Otherwise the small states would pay for that. */
+private static final long WARMUP = 600_000;
+
     private static final int SENDER_KEYS = 50_000;
     private static final Duration BLOCK_TIME = Duration.ofMillis(20);
     private static final Signature UNCHECKED = Signature.of(new byte[64]);

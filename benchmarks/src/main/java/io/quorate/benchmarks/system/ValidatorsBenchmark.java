@@ -90,7 +90,7 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
             for (int run = 0; run < runs; run++) {
                 double sentBefore = cluster.meanSentBytes();
                 long from = cluster.height(0);
-                Usage before = cluster.meanUsage(all);
+                ProcessUsage before = cluster.meanUsage(all);
                 Load load = cluster.load(Duration.ofSeconds(1), duration);
                 long blocks = cluster.height(0) - from;
                 double cpu = cluster.meanUsage(all).minus(before).per(blocks).cpuMicros();

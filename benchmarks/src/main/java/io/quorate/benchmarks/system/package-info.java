@@ -3,7 +3,7 @@
  *
  * <pre>
  *   ClusterBenchmark --runs--> Row --loads--> MeasuredCluster --Load--> Figures
- *   CompareBenchmark, ValidatorsBenchmark, LinksBenchmark --ClusterPlan--> MeasuredCluster --Load, Usage--> Figures, Plot
+ *   CompareBenchmark, ValidatorsBenchmark, LinksBenchmark --ClusterPlan--> MeasuredCluster --Load, ProcessUsage--> Figures, Plot
  *   StateBenchmark --commits--> the store of a node
  * </pre>
  *

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
  * @param cpuMicros processor time, in user and system mode
  * @param writtenBytes what they wrote to files; 0 on tmpfs
  */
-record Usage(double cpuMicros, double writtenBytes) {
-    static final Usage NONE = new Usage(0, 0);
+record ProcessUsage(double cpuMicros, double writtenBytes) {
+    static final ProcessUsage NONE = new ProcessUsage(0, 0);
 
     /** The usage of a process since its start. Needs Linux. */
-    static Usage of(ProcessHandle process) throws IOException {
+    static ProcessUsage of(ProcessHandle process) throws IOException {
         Duration cpu = process.info()
                 .totalCpuDuration()
                 .orElseThrow(() -> new IOException("process " + process.pid() + " has ended"));
-        return new Usage(cpu.toNanos() / 1e3, (double) writtenBytes(process.pid()));
+        return new ProcessUsage(cpu.toNanos() / 1e3, (double) writtenBytes(process.pid()));
     }
 
     /**
@@ -55,15 +55,15 @@ record Usage(double cpuMicros, double writtenBytes) {
         }
     }
 
-    Usage plus(Usage other) {
-        return new Usage(cpuMicros + other.cpuMicros, writtenBytes + other.writtenBytes);
+    ProcessUsage plus(ProcessUsage other) {
+        return new ProcessUsage(cpuMicros + other.cpuMicros, writtenBytes + other.writtenBytes);
     }
 
-    Usage minus(Usage other) {
-        return new Usage(cpuMicros - other.cpuMicros, writtenBytes - other.writtenBytes);
+    ProcessUsage minus(ProcessUsage other) {
+        return new ProcessUsage(cpuMicros - other.cpuMicros, writtenBytes - other.writtenBytes);
     }
 
-    Usage per(long count) {
-        return new Usage(cpuMicros / count, writtenBytes / count);
+    ProcessUsage per(long count) {
+        return new ProcessUsage(cpuMicros / count, writtenBytes / count);
     }
 }

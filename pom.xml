@@ -38,6 +38,7 @@
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <ipkcs11wrapper.version>1.0.9</ipkcs11wrapper.version>
     <accp.version>2.5.0</accp.version>
     <!-- 4.37 generates code that falls through the cases of a switch, which -Xlint and -Werror refuse. -->
     <protobuf.version>4.36.2</protobuf.version>
@@ -177,6 +178,11 @@
         <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5</artifactId>
         <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xipki</groupId>
+        <artifactId>ipkcs11wrapper</artifactId>
+        <version>${ipkcs11wrapper.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -591,6 +597,7 @@
                   <kills>20</kills>
                   <kills.pause>50</kills.pause>
                   <lost.all>true</lost.all>
+                  <signer.kills>20</signer.kills>
                   <sweep.stride>1</sweep.stride>
                   <twins.all>true</twins.all>
                 </systemPropertyVariables>

@@ -191,6 +191,14 @@
                   </mapper>
                 </data>
                 <data>
+                  <src>${project.basedir}/src/deb/quorate-signer.service</src>
+                  <type>file</type>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/lib/systemd/system</prefix>
+                  </mapper>
+                </data>
+                <data>
                   <src>${project.basedir}/src/deb/node.toml</src>
                   <type>file</type>
                   <mapper>

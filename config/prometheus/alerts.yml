@@ -27,6 +27,15 @@ groups:
           summary: "the validator {{ $labels.instance }} is not signing: {{ $labels.reason }}"
           description: "Run quorate diagnose against that node."
 
+      - alert: SignerFails
+        expr: consensus_signing{reason=~"signer_(absent|slow|refuses)"} == 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "the validator {{ $labels.instance }} gets no signatures: {{ $labels.reason }}"
+          description: "Run quorate diagnose against that node, and read the signer's log. The node resumes by itself."
+
       - alert: ValidatorMissing
         expr: consensus_validator_silence_seconds > 30 or increase(consensus_vote_missing_total[1m]) > 10
         for: 30s

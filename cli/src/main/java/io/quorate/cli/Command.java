@@ -21,6 +21,7 @@ import io.quorate.cli.members.MemberCommand;
 import io.quorate.cli.members.ProposalCommand;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.signer.SignerCommand;
 import io.quorate.cli.simulate.ReplayCommand;
 import io.quorate.cli.simulate.SimulateCommand;
 import io.quorate.cli.status.DiagnoseCommand;
@@ -70,6 +71,7 @@ enum Command {
     PROPOSAL,
     VALIDATOR,
     KEY,
+    SIGNER,
     TOKEN,
     GENESIS,
     TESTNET,
@@ -122,6 +124,7 @@ enum Command {
             case PROPOSAL -> new ProposalCommand(terminal).specification();
             case VALIDATOR -> new ValidatorCommand(terminal);
             case KEY -> new KeyCommand(terminal).specification(subcommand);
+            case SIGNER -> new SignerCommand(terminal).specification();
             case TOKEN -> new TokenCommand(terminal);
             case GENESIS -> new GenesisCommand(terminal);
             case TESTNET -> new TestnetCommand(terminal);

@@ -144,6 +144,7 @@ class ArchitectureTest {
                 "http p2p health",
                 "config dashboard",
                 "log metrics snapshot",
+                "signer",
                 "runtime",
                 "rpc",
                 "daemon");
@@ -156,7 +157,7 @@ class ArchitectureTest {
                 "terminal",
                 "options rpc",
                 "audit bench genesis keys node simulate status",
-                "devnet members store transactions",
+                "devnet members signer store transactions",
                 "decisions validators",
                 ROOT);
     }

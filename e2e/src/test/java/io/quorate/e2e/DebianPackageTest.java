@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** operations.md, Installing. Unpacks the package, since installing it needs root. */
 class DebianPackageTest {
@@ -97,13 +99,20 @@ class DebianPackageTest {
     }
 
     @Test
-    void systemdAcceptsTheUnit() throws Exception {
+    void theSignerHasItsOwnUserAndIsNotRestartedAfterAWrongPin() throws Exception {
+        assertThat(Files.readAllLines(root.resolve("lib/systemd/system/quorate-signer.service")))
+                .contains("User=quorate-signer", "ProtectSystem=strict", "RestartPreventExitStatus=2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"quorate.service", "quorate-signer.service"})
+    void systemdAcceptsTheUnit(String name) throws Exception {
         Path systemd = Programs.require("systemd-analyze", "apt-get install systemd");
         // The program is not installed here, so the check gets one that is there.
-        Path unit = root.resolve("lib/systemd/system/quorate.service");
+        Path unit = root.resolve("lib/systemd/system").resolve(name);
         Files.writeString(unit, Files.readString(unit).replace("/usr/bin/quorate", "/bin/true"));
         Programs.Ran ran = Programs.run(root, "", List.of(systemd.toString(), "verify", unit.toString()));
-        assertThat(ran.err()).doesNotContain("quorate.service");
+        assertThat(ran.err()).doesNotContain(name);
         assertThat(ran.status()).as(ran.toString()).isZero();
     }
 }

@@ -322,6 +322,7 @@ class PrometheusTest {
                     input_series:
                       - {series: 'consensus_signing{instance="a"}', values: 1x10}
                       - {series: 'consensus_signing{instance="b",reason="silenced"}', values: 0x10}
+                      - {series: 'consensus_signing{instance="c",reason="signer_slow"}', values: _x9 0 0}
                       - {series: 'consensus_validator_silence_seconds{instance="a",validator="b"}', values: 0+60x10}
                       - {series: 'disk_total_bytes{instance="a"}', values: 100x10}
                       - {series: 'disk_total_bytes{instance="b"}', values: 100x10}
@@ -337,6 +338,7 @@ class PrometheusTest {
                         eval_time: 10m
                         exp_samples:
                           - {labels: '{alertname="ValidatorDoesNotSign",instance="b",reason="silenced"}', value: 1}
+                          - {labels: '{alertname="SignerFails",instance="c",reason="signer_slow"}', value: 1}
                           - {labels: '{alertname="ValidatorMissing",instance="a",validator="b"}', value: 1}
                           - {labels: '{alertname="DatabaseDamaged",instance="b"}', value: 1}
                           - {labels: '{alertname="DiskStalled",instance="a"}', value: 1}

@@ -190,7 +190,20 @@ public final class ConsensusAnswers {
             String progress,
 
             @Doc("whether it votes")
-            @Values(oneOf = {"NO_VALIDATOR", "ASKING", "LISTENING", "SIGNING", "SILENCED", "WRONG_KEY", "STOPPED"})
+            @Values(
+                    oneOf = {
+                        "NO_VALIDATOR",
+                        "ASKING",
+                        "LISTENING",
+                        "SIGNING",
+                        "SILENCED",
+                        "WRONG_KEY",
+                        "SIGNER_ABSENT",
+                        "SIGNER_SLOW",
+                        "SIGNER_REFUSES",
+                        "SIGNER_BUSY",
+                        "STOPPED"
+                    })
             String signing,
 
             @Doc("IDLE, PROPOSING, VOTING, COMMITTING or FINALIZED")

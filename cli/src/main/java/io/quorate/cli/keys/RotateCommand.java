@@ -1,10 +1,16 @@
 package io.quorate.cli.keys;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.api.rpc.NodeAnswers.Rotated;
+import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
+import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code quorate key rotate}: replaces the key of a running validator. */
 @Command(
@@ -16,13 +22,20 @@ import picocli.CommandLine.Command;
         },
         footer = {"", "Example:", "  quorate key rotate"})
 final class RotateCommand extends ClientCommand<Rotated> {
+    @Option(
+            names = "--proof",
+            paramLabel = "FILE",
+            description = "Rotate to a key of the node's signer instead: a file from quorate signer prove-rotation.")
+    private Optional<Path> proof = Optional.empty();
+
     RotateCommand(Terminal terminal) {
         super(terminal);
     }
 
     @Override
     protected Rotated execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        return client.call("node.rotateKey", Rotated.class);
+        ObjectNode parameters = proof.isPresent() ? Json.of(SignerProofFile.read(proof.get())) : Json.object();
+        return client.call("node.rotateKey", parameters, Rotated.class);
     }
 
     @Override

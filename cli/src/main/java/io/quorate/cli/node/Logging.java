@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Configures Logback from the settings. Done in code, because searching for a configuration file slows the start. */
-final class Logging {
+public final class Logging {
     /** Prefixes of our loggers: short names for log lines such as {@code quorate.node}, and packages. */
     private static final String[] PREFIXES = {"quorate.", "io.quorate.node."};
 
@@ -33,7 +33,7 @@ final class Logging {
         return context;
     }
 
-    static void configure(LogConfig config) {
+    public static void configure(LogConfig config) {
         LoggerContext context = context();
         context.reset();
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();

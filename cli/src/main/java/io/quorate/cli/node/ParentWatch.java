@@ -7,10 +7,10 @@ import java.io.InputStream;
  * Ends this process when its parent process ends, for whatever reason. The parent holds a pipe to our standard input,
  * which then closes.
  */
-final class ParentWatch {
+public final class ParentWatch {
     private ParentWatch() {}
 
-    static void start(InputStream in) {
+    public static void start(InputStream in) {
         Thread watch = new Thread(
                 () -> {
                     try {

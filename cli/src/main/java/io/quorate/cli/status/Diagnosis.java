@@ -118,6 +118,9 @@ record Diagnosis(Health health, Validators set) {
         if (signing() == NodeSigning.STOPPED) {
             return "run quorate diagnose against a running node (--rpc)";
         }
+        if (signing().isOfSigner()) {
+            return signerAdvice();
+        }
         if (signing() == NodeSigning.WRONG_KEY) {
             boolean halted = !health.finalizing() && !missing().isEmpty();
             return (halted
@@ -176,6 +179,16 @@ record Diagnosis(Health health, Validators set) {
             steps.add("synchronise this machine's clock");
         }
         return steps.isEmpty() ? NOTHING : String.join("; ", steps);
+    }
+
+    private String signerAdvice() {
+        String step = switch (signing()) {
+            case SIGNER_ABSENT -> "start the signer, or check --signer and the network to it";
+            case SIGNER_SLOW -> "check the signer's disk and token, and the network to it";
+            case SIGNER_BUSY -> "unless this node is a spare, stop the node that the signer serves";
+            default -> "look up the refusal in docs/signer.md";
+        };
+        return step + "; this node then signs again by itself";
     }
 
     /** The validators that are not connected, for no known reason. */
@@ -264,6 +277,9 @@ record Diagnosis(Health health, Validators set) {
             lines.add("This validator is not voting: another node is using its key.");
         } else if (signing() == NodeSigning.WRONG_KEY) {
             lines.add("This validator " + signing().text() + ".");
+        } else if (signing().isOfSigner()) {
+            lines.add("This validator is not voting because of its signer.");
+            lines.add("reason      " + health.reason().orElse(signing().text()));
         } else if (finalizes()) {
             lines.add("Finalizing blocks: the latest is " + health.finalizedHeight() + ", " + seconds() + " s old.");
         } else if (hasJustStarted()) {

@@ -80,7 +80,10 @@ record StatusText(String url, Answers all) {
         return switch (signing(health)) {
             case STOPPED -> "a stopped node";
             case WRONG_KEY -> "a validator without its key (see quorate diagnose)";
-            default -> state.self().isPresent() ? state.self().orElseThrow().label() : "full node";
+            default ->
+                state.self().isPresent()
+                        ? state.self().orElseThrow().label()
+                        : signing(health).isOfSigner() ? "a validator" : "full node";
         };
     }
 

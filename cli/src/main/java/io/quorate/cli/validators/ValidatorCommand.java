@@ -10,21 +10,22 @@ import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
 import io.quorate.api.rpc.MemberAnswers.MemberLine;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.cli.members.GovernanceClient;
 import io.quorate.cli.members.OwnerOptions;
 import io.quorate.cli.options.AccountOptions;
 import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.AccountClient;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -116,7 +117,12 @@ public final class ValidatorCommand {
                             paramLabel = "NAME",
                             description =
                                     "The validator's name, on an open development chain. Default: that of the member.")
-                    Optional<String> name)
+                    Optional<String> name,
+            @Option(
+                            names = "--proof",
+                            paramLabel = "FILE",
+                            description = "Join with a key at a signer: a file from quorate signer prove-join.")
+                    Optional<Path> proofFile)
             throws InterruptedException {
         AccountClient operator = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
         Optional<MemberLine> member = memberOf(operator);
@@ -127,11 +133,12 @@ public final class ValidatorCommand {
                                         + operator.account().publicKey().address()
                                         + " is not an active key of a member: see quorate member list. On an open development chain, pass --name"));
         PublicKey account = accountOf(operator, member);
-        Signer votes = keys.validator(terminal, scheme.scheme());
-        PublicKey key = votes.publicKey();
-        byte[] statement = KeyProofs.join(operator.chain(), account, key);
+        ChainId chain = operator.chain();
+        SignerProofFile proof = proofFile
+                .map(SignerProofFile::read)
+                .orElseGet(() -> SignerProofFile.toJoin(keys.validator(terminal, scheme.scheme()), chain, account));
         Operation join = OperatorException.check(
-                "--name " + shown + ": ", () -> new StakingOperation.Join(shown, key, votes.sign(statement)));
+                "--name " + shown + ": ", () -> new StakingOperation.Join(shown, proof.key(), proof.proof()));
         return printPending(node, operator, account, join, "the validator is active");
     }
 

@@ -75,7 +75,7 @@ class TestnetTest {
             assertThat(config.genesis().chain()).isEqualTo(genesis.chain());
             assertThat(config.identity().validator()).isTrue();
             assertThat(config.identity().name()).isEqualTo(member.name());
-            assertThat(keys.validator().active().orElseThrow().publicKey()).isEqualTo(member.consensusKey());
+            assertThat(keys.validator().active().orElseThrow()).isEqualTo(member.consensusKey());
             MemberFile file = MemberFileOption.read(net().resolve("members/" + member.name() + ".json"));
             assertThat(MemberFiles.of(member)).contains(file);
             assertThat(MemberFiles.keys(file, Role.OPERATOR))

@@ -8,6 +8,8 @@ import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.cli.PartialAnswers;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DiagnosisTest {
     private final ObjectNode health = Json.object()
@@ -130,6 +132,22 @@ class DiagnosisTest {
         health.put("finalizing", false).putArray("wrongKey").addObject().put("name", "bob");
         lose("charlie", 100);
         assertThat(diagnosis().advice()).startsWith("finality has stalled here, so first start charlie,");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SIGNER_ABSENT,start the signer",
+        "SIGNER_SLOW,disk and token",
+        "SIGNER_BUSY,is a spare",
+        "SIGNER_REFUSES,docs/signer.md"
+    })
+    void aProblemOfTheSignerIsShownWithItsRemedy(String state, String remedy) {
+        health.put("healthy", false).put("signing", state).put("reason", "the detail");
+
+        assertThat(diagnosis().finalizes()).isFalse();
+        assertThat(diagnosis().lines())
+                .contains("This validator is not voting because of its signer.", "reason      the detail");
+        assertThat(diagnosis().advice()).contains(remedy, "signs again by itself");
     }
 
     @Test

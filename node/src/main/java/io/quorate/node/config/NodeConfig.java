@@ -145,8 +145,9 @@ public record NodeConfig(
      *
      * @param doppelgangerCheck whether to listen for votes by this node's own key before the first vote
      * @param haltHeight the node stops at this height
+     * @param signer the address of the signer, with its peer id
      */
-    public record Voting(boolean doppelgangerCheck, Optional<Height> haltHeight) {}
+    public record Voting(boolean doppelgangerCheck, Optional<Height> haltHeight, Optional<Multiaddr> signer) {}
 
     /**
      * Settings of the RPC server.
@@ -224,7 +225,8 @@ public record NodeConfig(
         Voting voting = new Voting(
                 // consensus.md, Persist before send: the default is on, except for development chains
                 settings.find(Setting.DOPPELGANGER_CHECK).orElse(!genesis.development()),
-                settings.find(Setting.HALT_HEIGHT).map(Height::new));
+                settings.find(Setting.HALT_HEIGHT).map(Height::new),
+                signer(settings, identity, problems));
         Rpc rpc = new Rpc(
                 listen(settings.get(Setting.RPC_EXTERNAL), settings.get(Setting.RPC_PORT)),
                 settings.get(Setting.VOTES_PER_MINUTE),
@@ -287,6 +289,24 @@ public record NodeConfig(
             problems.add(settings.origin(Setting.NAME) + ": a name has at most 64 characters");
         }
         return new Identity(name, keys, validator, settings.find(Setting.PASSPHRASE_FILE), owners(settings, problems));
+    }
+
+    private static Optional<Multiaddr> signer(Settings settings, Identity identity, List<String> problems) {
+        try {
+            Optional<Multiaddr> signer = settings.find(Setting.SIGNER).map(Multiaddr::parse);
+            if (signer.filter(address -> address.peer().isEmpty()).isPresent()) {
+                problems.add(
+                        settings.origin(Setting.SIGNER)
+                                + ": the address lacks the signer's peer id: add /p2p/PEER_ID, which quorate signer show prints");
+            }
+            if (signer.isPresent() && !identity.validator()) {
+                problems.add(settings.origin(Setting.SIGNER) + ": only a validator has a signer: add --validator");
+            }
+            return signer;
+        } catch (IllegalArgumentException e) {
+            problems.add(settings.origin(Setting.SIGNER) + ": " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
     private static List<PublicKey> owners(Settings settings, List<String> problems) {

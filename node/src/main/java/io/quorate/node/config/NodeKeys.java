@@ -63,7 +63,10 @@ public record NodeKeys(
         }
         Optional<KeyEntry> storedNode = load(keystore, KeyPurpose.NODE, passphrase);
         ValidatorKeyring validator = ValidatorKeyring.fixed(Optional.empty());
-        if (config.identity().validator()) {
+        // With a signer, a local key is needed only until the validator has rotated away from it.
+        if (config.identity().validator()
+                && (config.voting().signer().isEmpty()
+                        || keystore.describe(KeyPurpose.VALIDATOR.id()).isPresent())) {
             KeyEntry key = load(keystore, KeyPurpose.VALIDATOR, passphrase)
                     .orElseThrow(() -> OperatorException.failure("there is no validator key in " + directory(basePath)
                             + ": create one with quorate key generate --purpose validator"

@@ -39,6 +39,11 @@ public record Setting<T>(
             SettingTypes.DEVELOPMENT_KEY,
             "Public development keys for node and validator; on the command line, --alice and so on.");
     static final Setting<Boolean> VALIDATOR = flag("validator", "Run as a validator instead of a full node.");
+    static final Setting<String> SIGNER = of(
+            "signer",
+            "ADDRESS",
+            SettingTypes.TEXT,
+            "The quorate signer that holds the consensus key, such as /ip4/192.0.2.7/tcp/30444/p2p/PEER_ID.");
     static final Setting<List<String>> OWNER = list(
             "owner",
             "KEY[,KEY...]",

@@ -8,16 +8,24 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.p2p.identity.Hello;
 import io.quorate.protocol.port.VotingKeys;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The validator's keys in the keystore: {@code validator} votes, and {@code validator-next} waits for the epoch whose
  * set names it. Then it replaces {@code validator}, which is kept as {@code validator-old} until the next rotation.
- * Thread-safe. See validators.md, Keys.
+ * Further keys may be at a signer. Thread-safe. See validators.md, Keys.
  */
 public final class ValidatorKeyring implements VotingKeys {
     private static final String CURRENT = KeyPurpose.VALIDATOR.id();
@@ -27,9 +35,16 @@ public final class ValidatorKeyring implements VotingKeys {
     private final Optional<Keystore> keystore;
     private final Optional<Passphrase> passphrase;
     private final SignatureScheme successor;
-    private volatile List<Signer> held;
+    private final Map<PublicKey, Hello.ValidatorProof> localProofs = new ConcurrentHashMap<>();
+    private volatile List<Signer> local;
+
+    /** The keys that the signer had in its latest session with this node. */
+    private volatile List<PublicKey> remote = List.of();
+
+    private volatile List<Hello.ValidatorProof> remoteProofs = List.of();
+    private volatile Optional<Consumer<SigningRequest>> signer = Optional.empty();
     /** The key that the node proves to its peers. */
-    private volatile Optional<Signer> active;
+    private volatile Optional<PublicKey> active;
 
     private Optional<PublicKey> next = Optional.empty();
 
@@ -41,8 +56,8 @@ public final class ValidatorKeyring implements VotingKeys {
         this.keystore = keystore;
         this.passphrase = passphrase;
         this.successor = successor;
-        this.held = List.copyOf(held);
-        this.active = held.stream().findFirst();
+        this.local = List.copyOf(held);
+        this.active = held.stream().findFirst().map(Signer::publicKey);
     }
 
     /** The keyring of a node that votes with a development key, or with none. */
@@ -73,12 +88,53 @@ public final class ValidatorKeyring implements VotingKeys {
     }
 
     @Override
-    public List<Signer> held() {
-        return held;
+    public List<PublicKey> held() {
+        return Stream.concat(local.stream().map(Signer::publicKey), remote.stream())
+                .toList();
+    }
+
+    @Override
+    public Optional<Signer> local(PublicKey key) {
+        return local.stream().filter(one -> one.publicKey().equals(key)).findFirst();
+    }
+
+    @Override
+    public void request(SigningRequest request) {
+        signer.orElseThrow().accept(request);
+    }
+
+    /** Names where the requests for a signer's keys go. Call it before {@link #signerServes}. */
+    public void useSigner(Consumer<SigningRequest> requests) {
+        signer = Optional.of(requests);
+    }
+
+    /** Holds the keys of these verified proofs from now on. Returns whether the node can prove other keys than before. */
+    public boolean signerServes(List<Hello.ValidatorProof> proofs) {
+        List<PublicKey> before =
+                remoteProofs.stream().map(Hello.ValidatorProof::key).toList();
+        remoteProofs = List.copyOf(proofs);
+        remote = proofs.stream().map(Hello.ValidatorProof::key).toList();
+        return !remote.equals(before);
+    }
+
+    /** Stops proving the signer's keys, so that peers turn to the node that votes. Returns whether it proved any. */
+    public boolean signerServesAnother() {
+        boolean proved = !remoteProofs.isEmpty();
+        remoteProofs = List.of();
+        return proved;
+    }
+
+    /** The handshake proof of the active key, for this node's own chain and peer id. Never waits for a signer. */
+    public Optional<Hello.ValidatorProof> proof(ChainId chain, PeerId own) {
+        return active.flatMap(key -> local(key)
+                .map(one -> localProofs.computeIfAbsent(key, missing -> Hello.ValidatorProof.sign(one, chain, own)))
+                .or(() -> remoteProofs.stream()
+                        .filter(proof -> proof.key().equals(key))
+                        .findFirst()));
     }
 
     /** The key that the node proves to its peers: the one that votes, or will vote once the validator joins. */
-    public Optional<Signer> active() {
+    public Optional<PublicKey> active() {
         return active;
     }
 
@@ -96,9 +152,9 @@ public final class ValidatorKeyring implements VotingKeys {
                 .loadOrGenerate(NEXT, KeyPurpose.VALIDATOR, successor, passphrase)
                 .signer();
         if (!holds(generated.publicKey())) {
-            List<Signer> more = new ArrayList<>(held);
+            List<Signer> more = new ArrayList<>(local);
             more.add(generated);
-            held = List.copyOf(more);
+            local = List.copyOf(more);
         }
         next = Optional.of(generated.publicKey());
         return Optional.of(generated);
@@ -112,11 +168,12 @@ public final class ValidatorKeyring implements VotingKeys {
      * @throws io.quorate.crypto.keystore.KeystoreException if a file cannot be moved; the node holds all keys anyway
      */
     public synchronized boolean begin(ValidatorSet set) {
-        Optional<Signer> replacement = active.flatMap(key -> replacementFor(key.publicKey(), set));
+        Optional<PublicKey> replacement = active.map(key -> replacementFor(key, set))
+                .orElseGet(() -> in(set).or(() -> held().stream().findFirst()));
         if (replacement.isPresent()) {
             active = replacement;
         }
-        if (next.isPresent() && next.equals(in(set).map(Signer::publicKey))) {
+        if (next.isPresent() && next.equals(in(set))) {
             next = Optional.empty();
             keystore.orElseThrow().replace(CURRENT, NEXT, OLD);
         }

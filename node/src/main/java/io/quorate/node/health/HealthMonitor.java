@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 public final class HealthMonitor {
     private final ValidatorActivity activity;
     private final VotingKeys keys;
+    private final Supplier<Optional<SignerProblem>> signerProblem;
     private final Supplier<Optional<ValidatorAccount.Keys>> registeredKeys;
     private final Supplier<Optional<MemberProblem>> memberProblem;
     private final Supplier<DiskHealth> disk;
@@ -59,6 +60,7 @@ public final class HealthMonitor {
     public HealthMonitor(
             ValidatorActivity activity,
             VotingKeys keys,
+            Supplier<Optional<SignerProblem>> signerProblem,
             Supplier<Optional<ValidatorAccount.Keys>> registeredKeys,
             Supplier<Optional<MemberProblem>> memberProblem,
             Supplier<DiskHealth> disk,
@@ -67,6 +69,7 @@ public final class HealthMonitor {
             InstantSource wall) {
         this.activity = activity;
         this.keys = keys;
+        this.signerProblem = signerProblem;
         this.registeredKeys = registeredKeys;
         this.memberProblem = memberProblem;
         this.disk = disk;
@@ -143,8 +146,13 @@ public final class HealthMonitor {
                         + (overdue ? ", but block " + (tip.height() + 1) + " has not arrived" : ""));
             case STALLED -> Optional.of(explainStall(replica, validators, now));
         };
-        missingKey = findMissingKey(replica, peers);
-        NodeSigning signing = missingKey.isPresent() ? NodeSigning.WRONG_KEY : NodeSigning.of(replica.signing());
+        // Before its rotation to the signer, a validator still votes with its local key.
+        Optional<SignerProblem> signer = signerProblem
+                .get()
+                .filter(any -> keys.in(set).flatMap(keys::local).isEmpty());
+        missingKey = signer.isPresent() ? Optional.empty() : findMissingKey(replica, peers);
+        NodeSigning signing = signer.map(SignerProblem::state)
+                .orElse(missingKey.isPresent() ? NodeSigning.WRONG_KEY : NodeSigning.of(replica.signing()));
         // An old state may name an owner key that has been replaced since.
         Optional<MemberProblem> owner = replica.syncTarget().isPresent() ? Optional.empty() : memberProblem.get();
         return new NodeHealth(
@@ -154,6 +162,7 @@ public final class HealthMonitor {
                 reason,
                 overdue,
                 signing,
+                signer.map(SignerProblem::detail),
                 missingKey,
                 owner,
                 clockOffset,

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  * @param replica the state of consensus that was assessed
  * @param reason why the node does not follow the chain; empty if it finalizes blocks or is catching up
  * @param overdue whether that reason deserves a warning, unlike the short wait after a start or a reconnection
+ * @param signerDetail what the signer did, if it is the reason why the node does not sign
  * @param missingKey the key that the validator set names for this node's account, if the node lacks it
  * @param memberProblem what the chain says about this validator's member, if the operator must act on it
  * @param clockOffset how far this machine's clock is ahead of the majority of validators
@@ -27,6 +28,7 @@ public record NodeHealth(
         Optional<String> reason,
         boolean overdue,
         NodeSigning signing,
+        Optional<String> signerDetail,
         Optional<PublicKey> missingKey,
         Optional<MemberProblem> memberProblem,
         Duration clockOffset,
@@ -61,6 +63,7 @@ public record NodeHealth(
                 Optional.of(reason),
                 false,
                 NodeSigning.STOPPED,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Duration.ZERO,
@@ -100,6 +103,9 @@ public record NodeHealth(
     }
 
     private Optional<String> signingIf(boolean condition) {
-        return condition ? Optional.of("this validator " + signing.text()) : Optional.empty();
+        return condition
+                ? Optional.of("this validator " + signing.text()
+                        + signerDetail.map(detail -> " (" + detail + ")").orElse(""))
+                : Optional.empty();
     }
 }

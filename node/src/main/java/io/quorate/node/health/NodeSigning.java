@@ -11,6 +11,11 @@ public enum NodeSigning {
     SILENCED(SigningState.SILENCED.text()),
     /** The node's account is in the validator set, with a key that the node does not hold. */
     WRONG_KEY("cannot sign: it lacks the key that the validator set names for its account"),
+    SIGNER_ABSENT("cannot sign: it is not connected to its signer"),
+    SIGNER_SLOW("cannot sign in time: its signer is slow"),
+    SIGNER_REFUSES("cannot sign: its signer refuses"),
+    /** Normal for a spare node. */
+    SIGNER_BUSY("does not sign: its signer is in use"),
     /** Offline: {@code quorate inspect} reads the node's data. */
     STOPPED("is stopped, and its data is open read-only");
 
@@ -48,6 +53,11 @@ public enum NodeSigning {
 
     /** Whether the validator should vote and cannot, so that its operator has to act. */
     public boolean isFault() {
-        return this == SILENCED || this == WRONG_KEY;
+        return this == SILENCED || this == WRONG_KEY || isOfSigner();
+    }
+
+    /** Whether the signer is the cause. The validator signs again by itself when that ends. */
+    public boolean isOfSigner() {
+        return this == SIGNER_ABSENT || this == SIGNER_SLOW || this == SIGNER_REFUSES || this == SIGNER_BUSY;
     }
 }

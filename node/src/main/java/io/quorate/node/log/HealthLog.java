@@ -72,7 +72,10 @@ public final class HealthLog {
     private void signingChanged(NodeSigning next) {
         if (next == NodeSigning.WRONG_KEY) {
             NODE.warn("this validator {}; {}", next.text(), NodeSigning.WRONG_KEY_ADVICE);
-        } else if (next.isStarting() || (signing.isStarting() && next == NodeSigning.SIGNING)) {
+        } else if (next.isOfSigner()) {
+            NODE.warn("this validator {}; see quorate diagnose", next.text());
+        } else if (next.isStarting()
+                || ((signing.isStarting() || signing.isOfSigner()) && next == NodeSigning.SIGNING)) {
             NODE.info("this validator {}", next.text());
         }
         signing = next;

@@ -38,12 +38,15 @@ public final class StartupLog {
                 .in(set)
                 .or(() -> validator.held().stream().findFirst())
                 .ifPresentOrElse(
-                        signer -> LOG.info(
-                                set.indexOf(signer.publicKey()).isPresent()
+                        key -> LOG.info(
+                                set.indexOf(key).isPresent()
                                         ? "votes with validator key {}"
                                         : "holds validator key {}, and votes only once the validator set names it: see quorate validator status",
-                                signer.publicKey().brief()),
-                        () -> LOG.info("follows the chain without voting"));
+                                key.brief()),
+                        () -> LOG.info(
+                                config.voting().signer().isPresent()
+                                        ? "follows the chain, and votes once its signer serves it"
+                                        : "follows the chain without voting"));
         LOG.info("memory {}", config.memory().describe(Runtime.getRuntime().maxMemory()));
         config.memory().shortage(MachineMemory.read()).ifPresent(LOG::warn);
     }

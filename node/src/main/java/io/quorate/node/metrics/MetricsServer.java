@@ -47,6 +47,17 @@ public final class MetricsServer implements AutoCloseable {
      */
     public static MetricsServer start(InetSocketAddress bind, Supplier<String> scrape, LimitTree limits)
             throws IOException {
+        return start(bind, scrape, Optional.empty(), limits);
+    }
+
+    /**
+     * The same for a process that may have no other HTTP port.
+     *
+     * @param health answers {@code GET /health}, without blocking
+     */
+    public static MetricsServer start(
+            InetSocketAddress bind, Supplier<String> scrape, Optional<Supplier<HttpAnswer>> health, LimitTree limits)
+            throws IOException {
         ThreadPoolExecutor scraper =
                 new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), task -> {
                     Thread thread = new Thread(task, "metrics-scrape");
@@ -63,8 +74,10 @@ public final class MetricsServer implements AutoCloseable {
                             LIMITS,
                             HttpServer.Port.METRICS,
                             limits,
-                            new Service(new SharedReading<>(
-                                    scraper, () -> scrape.get().getBytes(StandardCharsets.UTF_8)))),
+                            new Service(
+                                    health,
+                                    new SharedReading<>(
+                                            scraper, () -> scrape.get().getBytes(StandardCharsets.UTF_8)))),
                     scraper);
         } catch (IOException e) {
             scraper.shutdownNow();
@@ -102,10 +115,11 @@ public final class MetricsServer implements AutoCloseable {
         scraper.shutdownNow();
     }
 
-    private record Service(SharedReading<byte[]> metrics) implements HttpService {
+    private record Service(Optional<Supplier<HttpAnswer>> health, SharedReading<byte[]> metrics)
+            implements HttpService {
         @Override
         public Optional<HttpAnswer> refuse(HttpHead head) {
-            if (!head.path().equals(PATH)) {
+            if (!head.path().equals(PATH) && !(health.isPresent() && head.path().equals("/health"))) {
                 return Optional.of(HttpAnswer.text(HttpResponseStatus.NOT_FOUND, "nothing here: GET " + PATH));
             }
             if (head.local().isLoopbackAddress() && !HostNames.isOwn(head)) {
@@ -116,12 +130,16 @@ public final class MetricsServer implements AutoCloseable {
             }
             return head.method().equals(HttpMethod.GET)
                     ? Optional.empty()
-                    : Optional.of(HttpAnswer.text(HttpResponseStatus.METHOD_NOT_ALLOWED, PATH + " takes GET only")
-                            .with("Allow", "GET"));
+                    : Optional.of(
+                            HttpAnswer.text(HttpResponseStatus.METHOD_NOT_ALLOWED, head.path() + " takes GET only")
+                                    .with("Allow", "GET"));
         }
 
         @Override
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
+            if (!head.path().equals(PATH)) {
+                return CompletableFuture.completedFuture(health.orElseThrow().get());
+            }
             try {
                 return metrics.next().thenApply(text -> HttpAnswer.of(HttpResponseStatus.OK, CONTENT_TYPE, text));
             } catch (RejectedExecutionException e) {

@@ -8,7 +8,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.node.limits.Lease;
 import io.quorate.node.limits.ReadThrottle;
 import io.quorate.node.limits.Resource;
@@ -184,7 +183,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     /** Whether this node has rotated its validator key since the connection began. */
     boolean provesOldKey() {
-        return !provenKey.equals(environment.identity().validator().get().map(Signer::publicKey));
+        return !provenKey.equals(environment.identity().validatorKey());
     }
 
     /** Whether a new connection with this hello shows a new validator key of either side. */

@@ -38,9 +38,17 @@ record EpochEvents(
             if (switchKey()) {
                 LOG.info(
                         "key rotated: signing with the new validator key {} from this epoch on",
-                        keyring.active().orElseThrow().publicKey());
+                        keyring.active().orElseThrow());
                 network.reintroduce();
             }
+        });
+    }
+
+    /** Called when the keys that the node can prove through its signer have changed. Only after the network has started. */
+    void onSignerKeys() {
+        background.execute(() -> {
+            var unused = switchKey();
+            network.reintroduce();
         });
     }
 

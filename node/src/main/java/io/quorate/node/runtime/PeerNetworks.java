@@ -39,8 +39,13 @@ final class PeerNetworks {
                     .withMdns(config.network().mdns())
                     .withNames(config.identity().name(), "quorate")
                     .withDirectory(config.storage().basePath().resolve("net"));
+            NodeKey nodeKey = NodeKey.of(keys.node().seed());
             PeerNetwork network = new PeerNetwork(
-                    new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, keys.validator()::active),
+                    new Identity(
+                            nodeKey,
+                            genesis.chain(),
+                            scheme,
+                            () -> keys.validator().proof(genesis.chain(), nodeKey.peerId())),
                     settings,
                     MessageCodec.within(Limits.of(scheme)),
                     limits);

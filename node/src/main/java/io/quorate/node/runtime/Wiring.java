@@ -8,7 +8,6 @@ import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -36,6 +35,7 @@ import io.quorate.node.memory.FullCollections;
 import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.p2p.PeerNetwork;
+import io.quorate.node.p2p.identity.NodeKey;
 import io.quorate.node.runtime.clients.BacklogLimit;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.clients.TransactionIntake;
@@ -46,6 +46,7 @@ import io.quorate.node.runtime.core.ReplicaThread;
 import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.node.runtime.core.TimerQueue;
 import io.quorate.node.runtime.core.VerifierPool;
+import io.quorate.node.signer.SignerClient;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.consensus.GuardedApplication;
@@ -149,6 +150,16 @@ final class Wiring {
         this.store = resources.add(opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, limits)));
         FileSigningJournal journal =
                 resources.add(FileSigningJournal.open(base, genesis.chain(), JournalLimits.DEFAULT));
+        // Dialled early, so that the first handshakes with peers usually prove the key already.
+        Optional<SignerClient> signer = config.voting()
+                .signer()
+                .map(address -> resources.add(SignerClient.start(
+                        address,
+                        NodeKey.of(keys.node().seed()),
+                        genesis.chain(),
+                        scheme,
+                        keys.validator(),
+                        inbox::offer)));
         this.events = resources.add(TimerThread.named("events"));
         this.reports = new ReportQueue(
                 resources.add(TimerThread.named("reports")).delayed(ReportQueue.DELAY),
@@ -204,12 +215,10 @@ final class Wiring {
         this.health = new HealthMonitor(
                 activity,
                 keys.validator(),
+                () -> signer.flatMap(SignerClient::problem),
                 this::ownValidatorKeys,
                 () -> MemberProblem.find(
-                        store.state(),
-                        keys.validator().held().stream().map(Signer::publicKey).toList(),
-                        keys.account().publicKey(),
-                        owners),
+                        store.state(), keys.validator().held(), keys.account().publicKey(), owners),
                 diskMonitor::health,
                 this::blockInterval,
                 System::nanoTime,
@@ -300,6 +309,7 @@ final class Wiring {
                         peerLog,
                         instruments.metrics()),
                 config);
+        signer.ifPresent(client -> resources.add(client.watchKeys(epochs::onSignerKeys)));
         replicaThread.start();
         snapshots.start();
         resources.add(TimerThread.named("admission")).every(CHECK_INTERVAL, admission::refresh);

@@ -17,6 +17,9 @@ export function summarizeHealth(health, view) {
   if (health.signing === 'WRONG_KEY') {
     return { level: 'bad', verdict: 'This validator is not voting', why: 'Its validator key is missing. Run quorate diagnose.' };
   }
+  if (health.signing?.startsWith('SIGNER_')) {
+    return { level: 'bad', verdict: 'This validator is not voting', why: 'It gets no signatures from its signer. Run quorate diagnose.' };
+  }
   if (health.signing === 'STOPPED') {
     return { level: 'warn', verdict: 'This node is stopped', why: 'Its data is served read-only. Ask a running node about the chain.' };
   }

@@ -42,7 +42,7 @@ class ValidatorKeyringTest {
     @Test
     void theSetNamesTheKeyThatVotes() {
         ValidatorKeyring keyring = open();
-        PublicKey first = key(keyring.active());
+        PublicKey first = keyring.active().orElseThrow();
 
         PublicKey next = key(keyring.next());
 
@@ -51,24 +51,26 @@ class ValidatorKeyringTest {
                 .as("from the chain's first scheme to the last")
                 .containsExactly(32, 1952);
         assertThat(keyring.begin(naming(first))).isFalse();
-        assertThat(key(keyring.in(naming(first)))).isEqualTo(first);
+        assertThat(keyring.in(naming(first)).orElseThrow()).isEqualTo(first);
         assertThat(keyring.begin(naming(next))).isTrue();
-        assertThat(key(keyring.active())).isEqualTo(next);
+        assertThat(keyring.active().orElseThrow()).isEqualTo(next);
         assertThat(keyring.begin(naming(next))).isFalse();
     }
 
     @Test
     void aRestartAtAnyMomentFindsTheKeyOfEachEpoch() {
-        PublicKey first = key(open().active());
+        PublicKey first = open().active().orElseThrow();
         PublicKey next = key(open().next());
 
-        assertThat(key(open().in(naming(first)))).isEqualTo(first);
+        assertThat(open().in(naming(first)).orElseThrow()).isEqualTo(first);
         // The epoch began while the node was down.
         assertThat(open().begin(naming(next))).isTrue();
 
         ValidatorKeyring later = open();
-        assertThat(key(later.active())).isEqualTo(next);
-        assertThat(key(later.in(naming(first)))).as("after a power failure").isEqualTo(first);
+        assertThat(later.active().orElseThrow()).isEqualTo(next);
+        assertThat(later.in(naming(first)).orElseThrow())
+                .as("after a power failure")
+                .isEqualTo(first);
         assertThat(later.begin(naming(next))).isFalse();
         assertThat(key(later.next())).as("the next rotation").isNotIn(first, next);
     }

@@ -25,6 +25,7 @@ final class HealthFixture {
     Duration blockInterval;
     DiskHealth disk = DiskHealth.GOOD;
     Optional<PublicKey> registered = Optional.empty();
+    Optional<SignerProblem> signerProblem = Optional.empty();
     Optional<MemberProblem> memberProblem = Optional.empty();
     private final HealthLog log;
 
@@ -37,6 +38,7 @@ final class HealthFixture {
         monitor = new HealthMonitor(
                 activity,
                 keys,
+                () -> signerProblem,
                 () -> registered.map(key -> new ValidatorAccount.Keys(key, Optional.empty())),
                 () -> memberProblem,
                 () -> disk,

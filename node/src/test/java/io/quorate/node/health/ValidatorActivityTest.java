@@ -164,6 +164,7 @@ class ValidatorActivityTest {
                     NodeSigning.SIGNING,
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     Duration.ZERO,
                     assess(current),
                     DiskHealth.GOOD));

@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.node.limits.Rate;
 import io.quorate.node.limits.Resource;
 import io.quorate.node.p2p.TestPeer.Event;
+import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
@@ -35,7 +36,16 @@ class ReintroductionTest {
 
     private TestPeer rotating(int number, NetworkConfig config) throws IOException {
         return TestPeer.start(
-                new Identity(TestPeer.key(number), TestPeer.CHAIN, SignatureSchemes.ed25519(), key::get), config);
+                new Identity(
+                        TestPeer.key(number),
+                        TestPeer.CHAIN,
+                        SignatureSchemes.ed25519(),
+                        () -> key.get()
+                                .map(signer -> Hello.ValidatorProof.sign(
+                                        signer,
+                                        TestPeer.CHAIN,
+                                        TestPeer.key(number).peerId()))),
+                config);
     }
 
     private boolean seesNewKey(TestPeer peer, TestPeer node) {

@@ -561,6 +561,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 signing,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 ownClock,
                 validators,
                 DiskHealth.GOOD);

@@ -27,6 +27,7 @@ final class Schema {
     private final MessageShape evidence;
     private final MessageShape receipt;
     private final MessageShape steps;
+    private final MessageShape signerCall;
 
     private Schema(Limits limits) {
         MessageShape round = MessageShape.of("round", Field.number(1), Field.number(2));
@@ -130,16 +131,27 @@ final class Schema {
                 Field.message(4, round));
         Field signature = Field.bytes(2, limits.signatureBytes());
         add(MessageKind.HISTORY_REQUEST, MessageShape.of("history request", Field.message(1, query), signature));
-        add(
-                MessageKind.HISTORY_RESPONSE,
-                MessageShape.of(
-                        "history response",
-                        Field.message(1, query),
-                        signature,
-                        Field.bytes(3, PublicKey.MAX_BYTES),
-                        Field.message(4, round),
-                        Field.number(5),
-                        Field.messages(6, vote, HistoryAnswer.MAX_VOTES)));
+        MessageShape answer = MessageShape.of(
+                "history response",
+                Field.message(1, query),
+                signature,
+                Field.bytes(3, PublicKey.MAX_BYTES),
+                Field.message(4, round),
+                Field.number(5),
+                Field.messages(6, vote, HistoryAnswer.MAX_VOTES));
+        add(MessageKind.HISTORY_RESPONSE, answer);
+        signerCall = MessageShape.of(
+                "call to a signer",
+                Field.message(1, MessageShape.of("opening", Field.number(1), Field.bytes(2, Hash.SIZE))),
+                Field.message(
+                        2,
+                        MessageShape.of(
+                                "vote to sign",
+                                Field.bytes(1, PublicKey.MAX_BYTES),
+                                Field.message(2, subject),
+                                Field.bytes(3, BlockHeader.BYTES))),
+                Field.message(3, query),
+                Field.message(4, answer));
         messages.put(
                 MessageKind.SNAPSHOT,
                 MessageShape.of(
@@ -197,5 +209,9 @@ final class Schema {
 
     MessageShape steps() {
         return steps;
+    }
+
+    MessageShape signerCall() {
+        return signerCall;
     }
 }

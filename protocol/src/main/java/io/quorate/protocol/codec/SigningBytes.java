@@ -4,6 +4,8 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.Subject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +28,24 @@ public final class SigningBytes {
     private static final byte[] QUERY_DOMAIN = "quorate.history.query.v1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ANSWER_DOMAIN = "quorate.history.answer.v1".getBytes(StandardCharsets.US_ASCII);
 
+    private static final byte[] PEER_DOMAIN = "quorate.validator.peer.v1\0".getBytes(StandardCharsets.US_ASCII);
+
     private SigningBytes() {}
+
+    /** The bytes to sign for a request of any kind. */
+    public static byte[] of(ChainId chain, SigningRequest request) {
+        if (request instanceof SigningRequest.OfVote vote) {
+            return of(chain, vote.subject());
+        }
+        return request instanceof SigningRequest.OfQuery query
+                ? of(chain, query.query())
+                : of(chain, ((SigningRequest.OfAnswer) request).answer());
+    }
+
+    /** The bytes to sign for a handshake proof: tag, chain id 32, the text of the peer id. */
+    public static byte[] of(ChainId chain, PeerId peer) {
+        return tagged(PEER_DOMAIN, chain, peer.text().getBytes(StandardCharsets.US_ASCII));
+    }
 
     /** The bytes to sign for a history request: tag, chain id 32, the encoded query. */
     public static byte[] of(ChainId chain, HistoryQuery query) {

@@ -197,6 +197,19 @@ public final class Consensus {
         }
     }
 
+    /** Called when the node may have a further key. If the set names it, this replica is a validator from now on. */
+    public void onKeys() {
+        if (epoch.self().isEmpty()) {
+            keys.apply(epoch.set()).ifPresent(epoch::voteWith);
+            dirty = true;
+        }
+    }
+
+    /** Called after a requested vote was signed in a later step: it may have completed a certificate. */
+    public void onSigned() {
+        progress();
+    }
+
     /** Stops voting and proposing; the replica still follows the chain. */
     public void stopVoting() {
         votingStopped = true;
@@ -206,7 +219,7 @@ public final class Consensus {
     public void adopt(Vote vote) {
         if (isOpen(vote.subject().round())) {
             ViewState state = epoch.view(vote.subject().view());
-            if (!state.sent(vote.subject().kind())) {
+            if (!state.own().containsKey(vote.subject().kind())) {
                 state.recordOwn(vote);
             }
             count(vote);
@@ -480,14 +493,13 @@ public final class Consensus {
             emptyAt = block.transactions().isEmpty() ? Optional.of(now) : Optional.empty();
             Subject subject = Subject.notarize(epoch.round(), propose.parentView(), block.id());
             tree.journal(block.id());
-            Optional<Vote> vote = effects.propose(block, subject, entry);
-            vote.ifPresentOrElse(
-                    own -> {
-                        state.recordProposal(new Proposal(block, own));
-                        keepOwn(state, own);
-                    },
-                    () -> state.recordRefused(VoteKind.NOTARIZE));
-            return vote.isPresent();
+            state.recordRequested(VoteKind.NOTARIZE);
+            return requested(state, subject, effects.propose(block, subject, entry, own -> {
+                if (state.view().equals(epoch.current())) {
+                    state.recordProposal(new Proposal(block, own));
+                }
+                keepOwn(state, own);
+            }));
         } else if (plan instanceof Proposer.Plan.Impossible impossible && !impossibleIn.equals(epoch.round())) {
             impossibleIn = epoch.round();
             effects.proposalFailed(epoch.round(), Optional.empty(), impossible.reason());
@@ -551,13 +563,26 @@ public final class Consensus {
         if (epoch.self().isEmpty()) {
             return false;
         }
-        Optional<Vote> vote = effects.cast(subject);
-        vote.ifPresentOrElse(own -> keepOwn(state, own), () -> state.recordRefused(subject.kind()));
-        return vote.isPresent();
+        // consensus.md, Signers: a requested vote counts as cast
+        state.recordRequested(subject.kind());
+        return requested(state, subject, effects.cast(subject, own -> keepOwn(state, own)));
+    }
+
+    /** Records the outcome of a request for a vote; returns {@code allowed}. */
+    private boolean requested(ViewState state, Subject subject, boolean allowed) {
+        if (!allowed) {
+            state.recordRefused(subject.kind());
+        } else if (subject.kind() == VoteKind.NOTARIZE && !state.own().containsKey(VoteKind.NOTARIZE)) {
+            // The block must still be here when the signature comes.
+            tree.keep(subject.block(), state.view(), Reason.PROPOSED);
+        }
+        return allowed;
     }
 
     private void keepOwn(ViewState state, Vote vote) {
-        recordOwn(state, vote);
+        if (state.view().isAfter(epoch.finalized())) {
+            recordOwn(state, vote);
+        }
         count(vote);
     }
 
@@ -697,9 +722,9 @@ public final class Consensus {
 
     private void repeat() {
         // consensus.md, Repeat
-        Vote nullify = epoch.view(epoch.current()).own().get(VoteKind.NULLIFY);
-        if (nullify != null) {
-            effects.resend(nullify);
+        ViewState state = epoch.view(epoch.current());
+        if (state.sent(VoteKind.NULLIFY)) {
+            Optional.ofNullable(state.own().get(VoteKind.NULLIFY)).ifPresent(effects::resend);
             entry.ifPresent(effects::resend);
             pacemaker.scheduleResend(epoch.round());
         }

@@ -18,6 +18,7 @@ import io.quorate.protocol.types.Vote;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The actions of consensus, performed in order. Nothing is sent before everything persisted up to then is durable. */
 public interface Effects {
@@ -25,15 +26,15 @@ public interface Effects {
     EpochRules rules();
 
     /**
-     * Casts a vote: signs it, persists it, and sends it to all. Returns empty, and sends nothing, if this replica's key
-     * is not in the set, or if the vote would contradict an earlier one.
+     * Casts a vote: requests its signature, and with that persists it and sends it to all. Returns false, and does nothing,
+     * if this replica's key is not in the set, or if the vote would contradict an earlier one.
+     *
+     * @param signed gets the vote at most once: before this method returns, or in a later step of this epoch
      */
-    Optional<Vote> cast(Subject subject);
+    boolean cast(Subject subject, Consumer<Vote> signed);
 
-    /**
-     * Casts the leader's notarize vote for its own, stored block: signs and persists it, and sends both as a proposal.
-     */
-    Optional<Vote> propose(Block block, Subject subject, Optional<Certificate> entry);
+    /** Casts the leader's notarize vote for its own, stored block in the same way, and sends both as a proposal. */
+    boolean propose(Block block, Subject subject, Optional<Certificate> entry, Consumer<Vote> signed);
 
     /** This replica's own votes of an epoch that are in the journal, above its floor. */
     List<Vote> signedIn(Epoch epoch);

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 final class EpochState {
     private final EpochStart start;
     private final EpochRules rules;
-    private final Optional<ValidatorIndex> self;
+    private Optional<ValidatorIndex> self;
     private final LeaderSchedule schedule;
     private final TreeMap<View, ViewState> views = new TreeMap<>();
     private View current = View.ZERO;
@@ -63,6 +63,11 @@ final class EpochState {
 
     Optional<ValidatorIndex> self() {
         return self;
+    }
+
+    /** Called if the replica's key becomes known during the epoch. */
+    void voteWith(PublicKey key) {
+        self = set().indexOf(key);
     }
 
     ValidatorIndex leader(View view) {

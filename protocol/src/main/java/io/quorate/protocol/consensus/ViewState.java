@@ -31,6 +31,7 @@ final class ViewState {
     private final VoteTally tally;
     private final Map<VoteKind, Vote> own = new EnumMap<>(VoteKind.class);
     private final Map<VoteKind, Certificate> certificates = new EnumMap<>(VoteKind.class);
+    private final Set<VoteKind> requested = EnumSet.noneOf(VoteKind.class);
     private final Set<VoteKind> refused = EnumSet.noneOf(VoteKind.class);
     private Optional<Proposal> proposal = Optional.empty();
     private boolean proposed;
@@ -56,9 +57,14 @@ final class ViewState {
         return tally;
     }
 
-    /** Whether this replica cast a vote of this kind in this view. */
+    /** Whether this replica cast a vote of this kind in this view. One that waits for its signature counts. */
     boolean sent(VoteKind kind) {
-        return own.containsKey(kind);
+        return own.containsKey(kind) || requested.contains(kind);
+    }
+
+    /** Records that a vote of this kind is about to be signed. */
+    void recordRequested(VoteKind kind) {
+        requested.add(kind);
     }
 
     /** Whether a vote of this kind may still be cast: none was, and no signature was refused. */
@@ -68,6 +74,7 @@ final class ViewState {
 
     /** Records that signing a vote of this kind was refused, so that it is not tried again. */
     void recordRefused(VoteKind kind) {
+        requested.remove(kind);
         refused.add(kind);
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.protocol.ingress;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Certificate;
@@ -8,6 +9,8 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.SignerReply;
+import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Vote;
 import java.util.List;
@@ -23,6 +26,16 @@ public sealed interface Input {
 
     /** A timer fired. */
     record Fired(Timer timer) implements Input {}
+
+    /** The signer began to serve this node. The signatures of its stored votes are verified. */
+    record SignerOpened(List<SignerReply.HeldKey> keys) implements Input {
+        public SignerOpened {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    /** The signer answered a request. The signature is verified. */
+    record Signed(SigningRequest request, Signature signature) implements Input {}
 
     /** Transactions of clients, added together: if a block has room for all of them, it holds all or none. */
     record Submitted(List<Verified<Transaction>> transactions) implements Input {

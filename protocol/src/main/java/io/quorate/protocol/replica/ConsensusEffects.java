@@ -1,5 +1,6 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.consensus.Effects;
 import io.quorate.protocol.gossip.Fetcher;
@@ -17,8 +18,8 @@ import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.safety.SafetyRules;
-import io.quorate.protocol.safety.VoteSigner;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
@@ -29,6 +30,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -42,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -110,7 +113,7 @@ final class ConsensusEffects implements Effects {
         this.genesis = genesis;
         this.rules = rules;
         this.signer = signer;
-        this.voteSigner = new VoteSigner(genesis.chain(), replicaPorts.journal(), safetyRules);
+        this.voteSigner = new VoteSigner(signer, replicaPorts.journal(), safetyRules);
         this.outbox = outbox;
         this.peers = peers;
         this.relay = relay;
@@ -143,6 +146,7 @@ final class ConsensusEffects implements Effects {
         // consensus.md, Before the first vote of a process
         boolean isNew = safetyRules.adopt(vote);
         if (isNew) {
+            signer.cancel(vote.subject()::contradicts);
             journal.append(new Entry.Signed(vote));
             outbox.requireSync();
         }
@@ -233,38 +237,40 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public Optional<Vote> cast(Subject subject) {
-        Optional<Vote> vote = sign(subject);
-        vote.ifPresent(signed -> {
-            outbox.broadcast(new Message.VoteMessage(signed));
-            outbox.afterSync(() -> observer.cast(signed));
+    public boolean cast(Subject subject, Consumer<Vote> signed) {
+        return sign(subject, Optional.empty(), vote -> {
+            outbox.broadcast(new Message.VoteMessage(vote));
+            outbox.afterSync(() -> observer.cast(vote));
+            signed.accept(vote);
         });
-        return vote;
     }
 
     @Override
-    public Optional<Vote> propose(Block block, Subject subject, Optional<Certificate> entry) {
-        Optional<Vote> vote = sign(subject);
-        vote.ifPresent(signed -> {
-            resend(new Proposal(block, signed), entry);
-            outbox.afterSync(() -> observer.proposed(subject.round(), signed.validator(), block));
-            outbox.afterSync(() -> observer.cast(signed));
+    public boolean propose(Block block, Subject subject, Optional<Certificate> entry, Consumer<Vote> signed) {
+        return sign(subject, Optional.of(block.header()), vote -> {
+            resend(new Proposal(block, vote), entry);
+            outbox.afterSync(() -> observer.proposed(subject.round(), vote.validator(), block));
+            outbox.afterSync(() -> observer.cast(vote));
+            signed.accept(vote);
         });
-        return vote;
     }
 
-    private Optional<Vote> sign(Subject subject) {
+    private boolean sign(Subject subject, Optional<BlockHeader> proposed, Consumer<Vote> use) {
         Optional<ValidatorIndex> self = state.get().self();
-        if (signer.get().isEmpty() || self.isEmpty()) {
-            return Optional.empty();
+        Optional<PublicKey> key = signer.key();
+        if (key.isEmpty() || self.isEmpty()) {
+            return false;
         }
-        VoteSigner.SigningResult result =
-                voteSigner.sign(subject, self.get(), signer.get().get());
-        if (result instanceof VoteSigner.SigningResult.Refused refused) {
-            observer.refused(subject, refused.reason());
-            return Optional.empty();
-        }
-        return Optional.of(((VoteSigner.SigningResult.Signed) result).vote());
+        Optional<String> refusal =
+                voteSigner.sign(new SigningRequest.OfVote(key.get(), subject, proposed), self.get(), use);
+        refusal.ifPresent(reason -> observer.refused(subject, reason));
+        return refusal.isEmpty();
+    }
+
+    /** Whether a vote that waits for its signature should not be requested again. */
+    boolean isExpired(Subject subject) {
+        return !subject.round().isAfter(state.get().closed())
+                || safetyRules.refuse(subject).isPresent();
     }
 
     @Override

@@ -1,33 +1,142 @@
 package io.quorate.protocol.replica;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.VotingKeys;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.SigningRequest;
+import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-/** The key that this replica signs with in the current epoch, if it is a validator. */
+/**
+ * The key that this replica signs with in the current epoch, if it is a validator, and the requests that wait for its
+ * signature. A local key answers at once, a signer in a later step. See consensus.md, Signers.
+ *
+ * <p>Bounded: the caller expires votes below the window of views, and one history message waits for each validator.
+ */
 final class EpochSigner implements Function<ValidatorSet, Optional<PublicKey>> {
-    private final VotingKeys keys;
-    private Optional<Signer> signer = Optional.empty();
+    /** A request is repeated each second: it may have been lost, or refused for a reason that ends. */
+    private static final int RETRY_TICKS = 4;
 
-    EpochSigner(VotingKeys keys) {
-        this.keys = keys;
+    /** Maximum number of peers that wait for one history message. Further ones get the next. */
+    private static final int MAX_USES = 128;
+
+    private final ChainId chain;
+    private final VotingKeys keys;
+    private final Outbox outbox;
+
+    /** In the order of the requests, since a signer refuses a notarize after a nullify. */
+    private final Map<SigningRequest, Pending> pending = new LinkedHashMap<>();
+
+    private Optional<PublicKey> key = Optional.empty();
+    private Optional<Signer> local = Optional.empty();
+
+    private static final class Pending {
+        private final List<Consumer<Signature>> uses = new ArrayList<>();
+        private int ticks;
     }
 
-    /** Chooses the key for an epoch with this set. */
+    EpochSigner(ChainId chain, VotingKeys keys, Outbox outbox) {
+        this.chain = chain;
+        this.keys = keys;
+        this.outbox = outbox;
+    }
+
+    /** Chooses the key for an epoch with this set. Answers for the epoch before are ignored from now on. */
     @Override
     public Optional<PublicKey> apply(ValidatorSet set) {
-        signer = keys.in(set);
-        return key();
-    }
-
-    Optional<Signer> get() {
-        return signer;
+        pending.clear();
+        key = keys.in(set);
+        local = key.flatMap(keys::local);
+        return key;
     }
 
     Optional<PublicKey> key() {
-        return signer.map(Signer::publicKey);
+        return key;
+    }
+
+    /** Whether the key is at a signer. */
+    boolean isRemote() {
+        return key.isPresent() && local.isEmpty();
+    }
+
+    /** Requests a signature of the key. {@code use} gets it at most once, perhaps before this method returns. */
+    void sign(SigningRequest request, Consumer<Signature> use) {
+        if (local.isPresent()) {
+            use.accept(local.get().sign(SigningBytes.of(chain, request)));
+            return;
+        }
+        Pending waiting = pending.get(request);
+        if (waiting == null) {
+            Optional<PublicKey> asker = asker(request);
+            if (asker.isPresent()
+                    && pending.keySet().stream().map(EpochSigner::asker).anyMatch(asker::equals)) {
+                // It asks again. Until then it must not keep the signer from votes.
+                return;
+            }
+            waiting = new Pending();
+            pending.put(request, waiting);
+            send(request);
+        }
+        if (waiting.uses.size() < MAX_USES) {
+            waiting.uses.add(use);
+        }
+    }
+
+    /** The validator whose history a request is about. */
+    private static Optional<PublicKey> asker(SigningRequest request) {
+        if (request instanceof SigningRequest.OfAnswer answer) {
+            return Optional.of(answer.answer().query().validator());
+        }
+        return request instanceof SigningRequest.OfQuery ? Optional.of(request.key()) : Optional.empty();
+    }
+
+    private void send(SigningRequest request) {
+        // consensus.md, Signers: the signer may hand the vote to a later process, so what it rests on is durable first
+        outbox.afterSync(() -> keys.request(request));
+    }
+
+    /** Called for a signer's answer. One that nothing waits for is ignored. */
+    void onSigned(SigningRequest request, Signature signature) {
+        Pending waiting = pending.remove(request);
+        if (waiting != null) {
+            waiting.uses.forEach(use -> use.accept(signature));
+        }
+    }
+
+    /** Stops waiting for these votes. */
+    void cancel(Predicate<Subject> votes) {
+        pending.keySet().removeIf(request -> isVote(request, votes));
+    }
+
+    /** Repeats all requests, for a new connection. */
+    void repeat() {
+        pending.keySet().forEach(this::send);
+    }
+
+    /** Repeats the requests that are due, and gives up those of them that are expired votes. */
+    void onTick(Predicate<Subject> expired) {
+        pending.entrySet().removeIf(entry -> entry.getValue().ticks >= RETRY_TICKS && isVote(entry.getKey(), expired));
+        pending.forEach((request, waiting) -> {
+            if (waiting.ticks >= RETRY_TICKS) {
+                waiting.ticks = 0;
+                send(request);
+            }
+            waiting.ticks++;
+        });
+    }
+
+    private static boolean isVote(SigningRequest request, Predicate<Subject> votes) {
+        return request instanceof SigningRequest.OfVote vote && votes.test(vote.subject());
     }
 }

@@ -1,20 +1,19 @@
 package io.quorate.protocol.replica;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.gossip.HistoryRelay;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.SignerReply;
+import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -22,9 +21,13 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Finds the votes of this replica's key that this process did not cast. It asks the other validators for them after
@@ -40,7 +43,7 @@ final class KeyGuard {
 
     private final ReplicaPorts replicaPorts;
     private final EpochSigner epochSigner;
-    private final ChainId chain;
+
     private final Outbox outbox;
     private final ConsensusEffects effects;
     private final Consensus consensus;
@@ -52,6 +55,9 @@ final class KeyGuard {
      */
     private final Deque<Subject> unexplainedVotes = new ArrayDeque<>();
 
+    /** The stored votes of the signer's keys, until this replica is near their rounds. Replaced with each session. */
+    private final Map<PublicKey, List<Vote>> storedVotes = new TreeMap<>();
+
     KeyGuard(
             ReplicaConfig config,
             ReplicaPorts replicaPorts,
@@ -62,7 +68,7 @@ final class KeyGuard {
             Consensus consensus) {
         this.replicaPorts = replicaPorts;
         this.epochSigner = epochSigner;
-        this.chain = config.genesis().chain();
+
         this.outbox = outbox;
         this.effects = effects;
         this.consensus = consensus;
@@ -94,9 +100,11 @@ final class KeyGuard {
     /** Called each tick; {@code behind} says whether this replica catches up. */
     void onTick(BlockTime now, boolean behind) {
         histories.onTick(set());
+        adoptStoredVotes();
+        epochSigner.onTick(effects::isExpired);
         checkUnexplained();
         if (startup.onTick(consensus.state(), now, behind)) {
-            request().ifPresent(outbox::broadcast);
+            request(outbox::broadcast);
         }
         trySigning(now);
     }
@@ -104,16 +112,44 @@ final class KeyGuard {
     /** Called when a validator connects. Even if this replica signs already, only it may know an earlier vote. */
     void onConnected(PeerId peer, PublicKey validator) {
         if (!startup.hasAnswered(validator)) {
-            request().ifPresent(request -> outbox.send(peer, request));
+            request(request -> outbox.send(peer, request));
         }
     }
 
-    /** The request to send to the other validators, if this replica is a validator. */
-    private Optional<Message.HistoryRequest> request() {
-        return epochSigner.get().map(signer -> {
-            HistoryQuery query = startup.query(signer.publicKey());
-            return new Message.HistoryRequest(query, signer.sign(SigningBytes.of(chain, query)));
-        });
+    /** Has the request for the other validators signed, if this replica is a validator. */
+    private void request(Consumer<Message> send) {
+        epochSigner
+                .key()
+                .map(startup::query)
+                .ifPresent(query -> epochSigner.sign(
+                        new SigningRequest.OfQuery(query),
+                        signature -> send.accept(new Message.HistoryRequest(query, signature))));
+    }
+
+    /** Called when the signer begins to serve this node. An earlier process or another node may have used it. */
+    void onSignerOpened(List<SignerReply.HeldKey> keys) {
+        consensus.onKeys();
+        storedVotes.clear();
+        keys.forEach(held -> storedVotes.put(held.key(), new ArrayList<>(held.votes())));
+        epochSigner.cancel(effects::isExpired);
+        epochSigner.repeat();
+        adoptStoredVotes();
+    }
+
+    private void adoptStoredVotes() {
+        // consensus.md, Signers
+        List<Vote> stored = epochSigner.key().map(storedVotes::get).orElseGet(ArrayList::new);
+        List<Vote> near = stored.stream()
+                .filter(vote -> consensus.isNear(vote.subject().round()))
+                .map(vote -> new Vote(vote.subject(), consensus.state().self().orElseThrow(), vote.signature()))
+                .toList();
+        stored.removeIf(vote -> consensus.isNear(vote.subject().round()));
+        for (Vote vote : near) {
+            if (effects.adopt(vote)) {
+                consensus.adopt(vote);
+                outbox.broadcast(new Message.VoteMessage(vote));
+            }
+        }
     }
 
     /** Checks whether a vote is of this replica's own key, but was cast by an earlier process or another node. */
@@ -155,7 +191,8 @@ final class KeyGuard {
     }
 
     private void silence(Epoch epoch, String proof) {
-        if (startup.state() != SigningState.SILENCED) {
+        // consensus.md, Signers: nodes that share a signer take turns with its key
+        if (startup.state() != SigningState.SILENCED && !epochSigner.isRemote()) {
             startup.silence(epoch);
             effects.recordSilence(epoch);
             consensus.stopVoting();
@@ -166,9 +203,8 @@ final class KeyGuard {
     /** Called when a validator has started and asks which of its votes this replica holds. */
     void onRequest(PeerId from, Message.HistoryRequest request) {
         HistoryQuery query = request.query();
-        Optional<Signer> signer = epochSigner.get();
-        boolean byOwnKey =
-                signer.filter(own -> own.publicKey().equals(query.validator())).isPresent();
+        Optional<PublicKey> key = epochSigner.key();
+        boolean byOwnKey = key.equals(Optional.of(query.validator()));
         if (byOwnKey && !startup.mustSilence(query)) {
             return;
         }
@@ -176,14 +212,15 @@ final class KeyGuard {
         if (!histories.onRequest(from, request, set(), consensus.state().round())) {
             return;
         }
-        signer.ifPresent(own -> {
+        key.ifPresent(own -> {
             ValidatorIndex requester = set().indexOf(query.validator()).orElseThrow();
             List<Vote> votes =
                     byOwnKey ? List.of() : consensus.state().votesOf(requester, query.above(), MAX_RESPONSE_VOTES);
             HistoryAnswer answer = new HistoryAnswer(
-                    query, own.publicKey(), consensus.state().finalized(), votes.size() < MAX_RESPONSE_VOTES, votes);
-            histories.respond(
-                    new Message.HistoryResponse(answer, own.sign(SigningBytes.of(chain, answer))), set(), from);
+                    query, own, consensus.state().finalized(), votes.size() < MAX_RESPONSE_VOTES, votes);
+            epochSigner.sign(
+                    new SigningRequest.OfAnswer(answer),
+                    signature -> histories.respond(new Message.HistoryResponse(answer, signature), set(), from));
         });
     }
 

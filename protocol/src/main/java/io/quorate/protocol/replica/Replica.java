@@ -86,6 +86,7 @@ public final class Replica implements Ingress.Knowledge {
     private final EvidenceGossip evidenceGossip;
     private final ConsensusEffects effects;
     private final Consensus consensus;
+    private final EpochSigner signer;
     private final KeyGuard keyGuard;
     private final RequestServer requests;
     private final List<PeerId> newPeers = new ArrayList<>();
@@ -121,7 +122,7 @@ public final class Replica implements Ingress.Knowledge {
         BlockStore.Head head = replicaPorts.store().head().orElseThrow();
         EpochSets sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), config.genesis());
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
-        EpochSigner signer = new EpochSigner(replicaPorts.keys());
+        this.signer = new EpochSigner(config.genesis().chain(), replicaPorts.keys(), outbox);
         this.pool = new TransactionPool(config.mempool(), replicaPorts, signer, outbox, peers);
         this.evidenceGossip = new EvidenceGossip(config.genesis().chain(), replicaPorts, outbox, peers, pool);
         this.effects = new ConsensusEffects(
@@ -246,6 +247,11 @@ public final class Replica implements Ingress.Knowledge {
             onMessage(received.from(), received);
         } else if (input instanceof Input.Fired fired) {
             onTimer(fired.timer());
+        } else if (input instanceof Input.Signed signed) {
+            signer.onSigned(signed.request(), signed.signature());
+            consensus.onSigned();
+        } else if (input instanceof Input.SignerOpened opened) {
+            keyGuard.onSignerOpened(opened.keys());
         } else if (input instanceof Input.Submitted submitted) {
             onSubmitted(submitted.transactions());
         } else if (input instanceof Input.Rejected rejected) {

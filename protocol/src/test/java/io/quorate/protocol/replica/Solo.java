@@ -76,6 +76,9 @@ final class Solo implements Network {
     Application application = new LogApplication();
     Access access = Access.OPEN;
     boolean hasKey = true;
+    /** Used instead of its local key. */
+    Optional<VotingKeys> keys = Optional.empty();
+
     boolean listens;
     /**
      * Whether all other validators answer at each start that they have no votes of this one, so that it may sign at
@@ -126,7 +129,7 @@ final class Solo implements Network {
                 store,
                 journal,
                 application,
-                hasKey ? VotingKeys.of(TestChain.signer(self)) : VotingKeys.of(),
+                keys.orElse(hasKey ? VotingKeys.of(TestChain.signer(self)) : VotingKeys.of()),
                 account,
                 observer());
         Replica created = new Replica(

@@ -17,7 +17,7 @@ class VotingKeysTest {
     @Test
     void theKeyInTheSetReplacesTheActiveOne() {
         assertThat(VotingKeys.of(outsider, member).replacementFor(outsider.publicKey(), set))
-                .containsSame(member);
+                .contains(member.publicKey());
     }
 
     @Test

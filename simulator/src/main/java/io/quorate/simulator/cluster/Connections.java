@@ -121,13 +121,16 @@ final class Connections implements Network {
                 && world.progressCheck().isPresent()
                 && !world.checker().hasSent(validator, vote.subject());
         boolean old = lostVotes.isOlderThanDisk(vote.subject());
-        boolean durable = node.journal().isDurable(vote.subject())
+        // A vote of a signer was checked before: its prerequisites with the request, its durability with the answer.
+        boolean remote = node.signerLink().isRemote();
+        boolean durable = remote
+                || node.journal().isDurable(vote.subject())
                 || (old && votePrerequisites.isDecided(vote.subject().round()));
         world.checker().sent(validator, vote.subject(), durable);
         if (nullifies) {
             world.checker().nullified(validator, vote.subject(), world.isFaultFree());
         }
-        if (!old) {
+        if (!old && !remote) {
             world.checker().checkPrerequisites(validator, vote.subject(), votePrerequisites.lacking(vote.subject()));
         }
     }

@@ -114,6 +114,8 @@ final class FaultInjector {
         } else if (fault instanceof Fault.LateLink late) {
             world.topology().restrictTo(late.node(), late.node());
             at(late.untilMillis(), () -> world.topology().endRestriction(late.node()));
+        } else if (fault instanceof Fault.OfSigner ofSigner) {
+            disturb(world.signer(ofSigner.node()).orElseThrow(), ofSigner);
         } else if (fault instanceof Fault.Burst burst) {
             world.clients().burst(burst.node(), burst.transactions());
         } else if (fault instanceof Fault.Leave leave) {
@@ -123,6 +125,22 @@ final class FaultInjector {
             world.operators().rotate(rotation.node());
         } else if (fault instanceof Fault.Governance governance) {
             world.agenda().orElseThrow().add(governance.motion());
+        }
+    }
+
+    private void disturb(SimulatedSigner signer, Fault.OfSigner fault) {
+        if (fault instanceof Fault.SlowSigner slow) {
+            signer.slowDown(1_000 * slow.maxMillis());
+            at(slow.untilMillis(), () -> signer.slowDown(0));
+        } else if (fault instanceof Fault.SignerCrash crash) {
+            signer.killSoon(crash);
+        } else if (fault instanceof Fault.SignerTakeovers takeovers) {
+            for (long time = takeovers.fromMillis(); time < takeovers.untilMillis(); time += takeovers.periodMillis()) {
+                at(time, signer::disconnect);
+            }
+        } else if (fault instanceof Fault.HostileNode hostile
+                && !world.scenario().isHonest(hostile.node())) {
+            new SignerIntruder(world, world.machine(hostile.node()), signer).attack(hostile.floods());
         }
     }
 
@@ -196,6 +214,7 @@ final class FaultInjector {
         world.network().heal();
         world.report(observer -> observer.healed(world.queue().now()));
         for (SimulatedNode node : world.machines()) {
+            world.signer(node.validator()).ifPresent(SimulatedSigner::endFaults);
             node.endFaults();
             node.start();
         }

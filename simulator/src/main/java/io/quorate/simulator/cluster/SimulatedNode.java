@@ -75,6 +75,7 @@ final class SimulatedNode {
     private final Connections connections;
     private final ReplicaObserver replicaObserver;
     private final LostVotes lostVotes;
+    private final SignerLink signerLink;
     private final StepInputs inputs;
     private final MessageIntake intake;
     private final Optional<SimulatedSync> sync;
@@ -118,6 +119,7 @@ final class SimulatedNode {
         this.resendCheck = new ResendCheck(journal);
         this.expectedEvidence = new ExpectedEvidence(world, this);
         this.lostVotes = new LostVotes(world, this);
+        this.signerLink = new SignerLink(world, this, this::votingKeys);
         this.prerequisites = new VotePrerequisites(journal, store);
         this.connections = new Connections(world, this, prerequisites, resendCheck, lostVotes);
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
@@ -245,7 +247,8 @@ final class SimulatedNode {
 
     /** Whether it runs, and is ready to vote if it is a validator. */
     boolean takesPart() {
-        return replica.map(running -> running.snapshot().signing())
+        return replica.filter(running -> signerLink.isReady())
+                .map(running -> running.snapshot().signing())
                 .filter(state -> state == SigningState.SIGNING || state == SigningState.NO_VALIDATOR)
                 .isPresent();
     }
@@ -300,6 +303,10 @@ final class SimulatedNode {
 
     MemorySigningJournal journal() {
         return journal;
+    }
+
+    SignerLink signerLink() {
+        return signerLink;
     }
 
     VotePrerequisites prerequisites() {
@@ -370,7 +377,7 @@ final class SimulatedNode {
                 history,
                 journal,
                 application(),
-                this::votingKeys,
+                signerLink,
                 Optional.of(world.keys().of(validator).account()),
                 replicaObserver);
         if (isHonest()) {
@@ -393,6 +400,7 @@ final class SimulatedNode {
         }
         replica = Optional.of(started);
         intake.open(started);
+        signerLink.keepConnected();
         sync.ifPresent(machines -> machines.start(network));
         world.report(observer -> observer.started(world.queue().now(), number));
         world.topology().connectAll(this);
@@ -460,13 +468,15 @@ final class SimulatedNode {
 
     /** The key of its validator in the latest set, if that is another one than it holds. */
     private Optional<Signer> newKey() {
-        ValidatorKeys.Keys keys = world.keys().of(validator);
+        VotingKeys keys = VotingKeys.of(
+                world.keys().of(validator).first(), world.keys().of(validator).later());
         return store.head()
                 .filter(head -> !holdsLaterKey)
                 .map(head -> head.epoch().set())
                 // A node that was given another validator's key keeps it.
                 .filter(set -> set.indexOf(key()).isEmpty())
-                .flatMap(set -> VotingKeys.of(keys.first(), keys.later()).replacementFor(key(), set));
+                .flatMap(set -> keys.replacementFor(key(), set))
+                .flatMap(keys::local);
     }
 
     /** Whether the latest set has another key of its validator than the one it signs with. */
@@ -625,6 +635,7 @@ final class SimulatedNode {
         replica = Optional.empty();
         incarnation++;
         intake.clear();
+        signerLink.close();
         sync.ifPresent(SimulatedSync::stop);
         inputs.clear();
     }

@@ -30,6 +30,7 @@ import io.quorate.simulator.network.SimulatedNetwork;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Costs;
+import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
@@ -75,6 +76,7 @@ final class World implements NodeRoles {
     private final ChainArchive archive = new ChainArchive();
     private final RunStatistics statistics = new RunStatistics();
     private final List<SimulatedNode> machines = new ArrayList<>();
+    private final TreeMap<Integer, SimulatedSigner> signers = new TreeMap<>();
     private final Topology topology = new Topology(machines);
     /** For the latest requested epochs, the node number of each validator index. */
     private final TreeMap<Epoch, List<Integer>> nodesByIndex = new TreeMap<>();
@@ -143,7 +145,17 @@ final class World implements NodeRoles {
         return divergence;
     }
 
+    /** The signer of a validator, if the scenario gives it one. Twins share it. */
+    Optional<SimulatedSigner> signer(int validator) {
+        return Optional.ofNullable(signers.get(validator));
+    }
+
     private void addNodes() {
+        for (Fault fault : scenario.faults()) {
+            if (fault instanceof Fault.OfSigner ofSigner) {
+                signers.computeIfAbsent(ofSigner.node(), validator -> new SimulatedSigner(this, validator));
+            }
+        }
         for (int i = 0; i < scenario.nodes(); i++) {
             machines.add(new SimulatedNode(this, i, i, adversaries(i)));
         }

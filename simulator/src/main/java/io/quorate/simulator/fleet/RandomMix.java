@@ -36,7 +36,7 @@ public final class RandomMix {
 
     /** The scenario of a seed, with a number of views before the network heals. */
     public static Scenario of(long seed, long views) {
-        return RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views));
+        return RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views)));
     }
 
     private Scenario scenario(long seed, long views) {

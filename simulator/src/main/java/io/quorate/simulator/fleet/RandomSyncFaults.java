@@ -57,17 +57,6 @@ final class RandomSyncFaults {
                         lost.atMillis() + random.below(horizon), lost.node(), random.between(10L, 1_000L)));
             }
         }
-        return new Scenario(
-                base.seed(),
-                base.powers(),
-                base.faulty(),
-                base.conditions(),
-                faults,
-                base.chain(),
-                base.clientLoad(),
-                base.views(),
-                base.minMillis(),
-                base.busyMicros(),
-                base.doppelgangerCheck());
+        return base.withFaults(faults);
     }
 }

@@ -229,4 +229,28 @@ public sealed interface Fault {
      * motion in its scenario, only members have access to the chain.
      */
     record Governance(long atMillis, Motion motion) implements OneShot {}
+
+    /** A fault of a validator's signer. With any of these, the validator has its keys at a signer for the whole run. */
+    sealed interface OfSigner extends Fault {
+        /** The validator. */
+        int node();
+    }
+
+    /** Requests and answers take up to a given time, so they overtake each other. Some are lost, and some come twice. */
+    record SlowSigner(long fromMillis, long untilMillis, int node, long maxMillis) implements Lasting, OfSigner {}
+
+    /** A signer loses power after a number of calls to its disk, and is started again. */
+    record SignerCrash(long atMillis, int node, int effects, long downMillis) implements OneShot, OfSigner {}
+
+    /** A signer's connection breaks after each period. Twins share their signer, so they take it over from each other. */
+    record SignerTakeovers(long fromMillis, long untilMillis, int node, long periodMillis)
+            implements Lasting, OfSigner {}
+
+    /**
+     * An intruder takes the signer over, asks for each pair of conflicting votes, and sends what it gets to all. Only for a
+     * Byzantine validator, since these votes follow no other rule.
+     *
+     * @param floods whether it first tries to make the signer forget, by more votes of later rounds than that stores
+     */
+    record HostileNode(long atMillis, int node, boolean floods) implements OneShot, OfSigner {}
 }

@@ -214,4 +214,20 @@ public record Scenario(
         return new Scenario(
                 seed, powers, faulty, conditions, faults, chain, clientLoad, views, minMillis, busyMicros, true);
     }
+
+    /** This scenario with other faults. */
+    public Scenario withFaults(List<Fault> others) {
+        return new Scenario(
+                seed,
+                powers,
+                faulty,
+                conditions,
+                others,
+                chain,
+                clientLoad,
+                views,
+                minMillis,
+                busyMicros,
+                doppelgangerCheck);
+    }
 }

@@ -190,6 +190,15 @@ public enum PlantedBug {
     REPORTED_VOTES_NOT_JOURNALED(
             "a validator does not journal its earlier votes that others send it",
             leaveOut("protocol.replica.ConsensusEffects", "adopt", "protocol.port.SigningJournal", "append")),
+    SIGNER_TRUSTS_ITS_NODE(
+            "a signer signs whatever its node asks for",
+            leaveOut("protocol.safety.KeyHistory", "sign", "java.util.Optional", "isPresent")),
+    SIGNER_FORGETS(
+            "a signer's restart forgets its votes",
+            leaveOut("protocol.safety.KeyHistory", "restore", "protocol.safety.KeyHistory", "record")),
+    SIGNER_ANSWERS_BEFORE_SYNC(
+            "a signer answers without a sync of its journal",
+            leaveOut("protocol.safety.KeyHistory", "sign", "protocol.port.SigningJournal", "sync")),
     OWNER_UNCHECKED(
             "any key may sign an owner's request",
             replace(

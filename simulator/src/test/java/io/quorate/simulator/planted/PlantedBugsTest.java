@@ -89,6 +89,9 @@ class PlantedBugsTest {
 
     /** Bugs with scenarios of their own below. */
     private static final Set<PlantedBug> DESIGNED = Set.of(
+            PlantedBug.SIGNER_TRUSTS_ITS_NODE,
+            PlantedBug.SIGNER_FORGETS,
+            PlantedBug.SIGNER_ANSWERS_BEFORE_SYNC,
             PlantedBug.PARENT_UNCHECKED,
             PlantedBug.OWNER_UNCHECKED,
             PlantedBug.JUDGED_BY_LATER_LIMITS,
@@ -121,6 +124,27 @@ class PlantedBugsTest {
     @Tag("exhaustive")
     void randomScenariosRevealEveryPlantedBug(PlantedBug bug) {
         assertCaughtByOneOf(bug, any -> true, LongStream.range(0, 5_000).mapToObj(seed -> RandomMix.of(seed, 24)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SIGNER_TRUSTS_ITS_NODE,HONEST_SIGNING",
+        "SIGNER_FORGETS,HONEST_SIGNING",
+        "SIGNER_ANSWERS_BEFORE_SYNC,PERSIST_BEFORE_SEND"
+    })
+    void aHostileNodeRevealsAFaultySigner(PlantedBug bug, Invariant by) {
+        assertCaught(
+                bug,
+                by,
+                new Scenario(
+                        1,
+                        List.of(1L, 1L, 1L, 1L),
+                        List.of(new ByzantineValidator(3, List.of(BehaviorKind.WITHHOLD))),
+                        Conditions.healthy(Delays.LAN),
+                        List.of(new Fault.HostileNode(200, 3, false)),
+                        new ChainSettings(100, 100, 3_000),
+                        new ClientLoad(false, 0),
+                        20));
     }
 
     /** A Byzantine validator whose headers and parent views name different blocks, on a network with slow finality. */

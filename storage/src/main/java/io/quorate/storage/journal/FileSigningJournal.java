@@ -6,6 +6,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.files.DiskDirectory;
 import io.quorate.storage.files.FileDirectory;
+import io.quorate.storage.journal.SegmentHeader.Damage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +109,16 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
                     + " is missing, so what this validator signed is unknown: see docs/lost-disk.md");
         }
         files.check(reader);
+    }
+
+    /** Whether {@link #open} would find a journal, and not create one. */
+    public static boolean exists(BasePath base) {
+        return Files.exists(base.journal().resolve(JournalFiles.CURRENT));
+    }
+
+    /** Whether opening or reading failed because the content of the journal or its marker is damaged. */
+    public static boolean isDamage(StorageException failure) {
+        return failure.getCause() instanceof Damage;
     }
 
     public static boolean isIn(Path basePath) {

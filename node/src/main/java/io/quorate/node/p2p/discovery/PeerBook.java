@@ -3,7 +3,6 @@ package io.quorate.node.p2p.discovery;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.node.p2p.identity.Hello.ValidatorProof;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.transport.AddressRange;
@@ -323,7 +322,7 @@ public final class PeerBook {
      * @param connected the validators to which this node is connected; it need not find them
      */
     synchronized List<Hash> missing(Set<PublicKey> connected, int count) {
-        Optional<PublicKey> self = own.validator().get().map(Signer::publicKey);
+        Optional<PublicKey> self = own.validatorKey();
         List<PublicKey> missing = new ArrayList<>(validatorKeys);
         missing.removeIf(
                 key -> validators.containsKey(key) || connected.contains(key) || self.equals(Optional.of(key)));

@@ -12,11 +12,10 @@ import io.quorate.node.p2p.wire.PeerWire;
 import io.quorate.protocol.codec.MessageShape;
 import io.quorate.protocol.codec.MessageShape.Field;
 import io.quorate.protocol.codec.Parsing;
+import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -54,7 +53,6 @@ public record Hello(
             Field.bytes(5, MAX_TEXT),
             Field.bytes(6, MAX_TEXT),
             Field.message(7, ValidatorProof.SHAPE));
-    private static final byte[] DOMAIN = "quorate.validator.peer.v1\0".getBytes(StandardCharsets.US_ASCII);
 
     /** A validator's statement that it runs at a peer: its signature over domain tag, chain id and peer id. */
     public record ValidatorProof(PublicKey key, Signature signature) {
@@ -64,12 +62,12 @@ public record Hello(
         public static final MessageShape SHAPE = MessageShape.of(
                 "validator proof", Field.bytes(1, PublicKey.MAX_BYTES), Field.bytes(2, Signature.MAX_BYTES));
 
-        static ValidatorProof sign(Signer validator, ChainId chain, PeerId peer) {
-            return new ValidatorProof(validator.publicKey(), validator.sign(signedBytes(chain, peer)));
+        public static ValidatorProof sign(Signer validator, ChainId chain, PeerId peer) {
+            return new ValidatorProof(validator.publicKey(), validator.sign(SigningBytes.of(chain, peer)));
         }
 
         public boolean verifies(PeerId peer, ChainId chain, SignatureScheme scheme) {
-            return scheme.verify(key, signedBytes(chain, peer), signature);
+            return scheme.verify(key, SigningBytes.of(chain, peer), signature);
         }
 
         public PeerWire.ValidatorProof toWire() {
@@ -109,15 +107,6 @@ public record Hello(
             return Optional.of(Refusal.of(Refusal.Cause.INVALID_PROOF));
         }
         return Optional.empty();
-    }
-
-    private static byte[] signedBytes(ChainId chain, PeerId peer) {
-        byte[] id = peer.text().getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(DOMAIN.length + Hash.SIZE + id.length)
-                .put(DOMAIN)
-                .put(chain.hash().toBytes())
-                .put(id)
-                .array();
     }
 
     public byte[] encode() {

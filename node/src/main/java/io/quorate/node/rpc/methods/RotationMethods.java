@@ -10,7 +10,10 @@ import io.quorate.chain.staking.StakingFailures;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -19,6 +22,7 @@ import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The method {@code node.rotateKey}: replaces the key of this node's validator while the node runs. */
@@ -35,8 +39,12 @@ final class RotationMethods {
 
     @RpcFunction(value = "node.rotateKey", signed = true, scope = Scope.ADMIN)
     @Doc("Rotates this validator's consensus key, effective from the next epoch. The node generates and"
-            + " stores the new key.")
-    CompletableFuture<RpcAnswer<Rotated>> rotateKey() throws RpcException {
+            + " stores the new key, unless one of its signer is given.")
+    CompletableFuture<RpcAnswer<Rotated>> rotateKey(
+            @Doc("a new key that this node's signer holds") Optional<PublicKey> key,
+            @Doc("that key's signature of the rotation, from quorate signer prove-rotation") Optional<Signature> proof,
+            @Doc("the old key's signature, if that key is at the signer too") Optional<Signature> oldProof)
+            throws RpcException {
         ChainQueries queries = new ChainQueries(node.blocks().state());
         PublicKey stakeAccount = queries.accountOf(account.publicKey());
         ValidatorAccount.Keys keys = queries.validator(stakeAccount)
@@ -48,22 +56,50 @@ final class RotationMethods {
             throw refused(
                     StakingFailures.ROTATION_PENDING, "a key rotation is already pending until the end of the epoch");
         }
-        Signer old = node.votingKeys().held().stream()
-                .filter(key -> key.publicKey().equals(keys.current()))
-                .findFirst()
-                .orElseThrow(() -> refused(
-                        StakingFailures.NOT_A_VALIDATOR,
-                        "this node does not vote with the validator's key " + keys.current()));
+        ValidatorKeyring keyring = node.votingKeys();
+        if (!keyring.holds(keys.current())) {
+            throw refused(
+                    StakingFailures.NOT_A_VALIDATOR,
+                    "this node does not vote with the validator's key " + keys.current());
+        }
+        if (key.isEmpty() && keyring.local(keys.current()).isEmpty()) {
+            throw needsProof(keys.current());
+        }
         // Stored and held before the chain learns of it, so that no vote is missed.
-        Signer next = node.votingKeys()
-                .next()
+        PublicKey next = key.or(() -> keyring.next().map(Signer::publicKey))
                 .orElseThrow(() ->
                         refused(StakingFailures.INVALID_KEY, "development keys are public and cannot be rotated"));
-        byte[] statement = KeyProofs.rotation(node.genesis().chain(), stakeAccount, old.publicKey(), next.publicKey());
+        if (!keyring.holds(next)) {
+            throw refused(
+                    StakingFailures.INVALID_KEY,
+                    "this node could not vote with key " + next.brief()
+                            + ": restart the signer so that it loads the key, and start this node with --signer");
+        }
+        byte[] statement = KeyProofs.rotation(node.genesis().chain(), stakeAccount, keys.current(), next);
+        if (proof.filter(given -> !Chains.votes(node.genesis()).verify(next, statement, given))
+                .isPresent()) {
+            throw refused(
+                    StakingFailures.INVALID_KEY,
+                    "the proof is for another rotation: make one with --account " + stakeAccount.address()
+                            + " --old-key " + keys.current().brief());
+        }
         return calls.send(
                 account,
-                new StakingOperation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement)),
-                done -> new Rotated(next.publicKey(), epochAfter(done.height()), done.height(), done.id()));
+                new StakingOperation.RotateKey(
+                        next, signature(keys.current(), oldProof, statement), signature(next, proof, statement)),
+                done -> new Rotated(next, epochAfter(done.height()), done.height(), done.id()));
+    }
+
+    private Signature signature(PublicKey key, Optional<Signature> given, byte[] statement) throws RpcException {
+        return given.or(() -> node.votingKeys().local(key).map(signer -> signer.sign(statement)))
+                .orElseThrow(() -> needsProof(key));
+    }
+
+    private static RpcException needsProof(PublicKey key) {
+        return refused(
+                StakingFailures.INVALID_KEY,
+                "key " + key.brief()
+                        + " is at a signer: run quorate signer prove-rotation there, and pass its file to quorate key rotate --proof");
     }
 
     private Epoch epochAfter(Height height) {

@@ -56,7 +56,7 @@ class LookUpTest {
         }
 
         private Optional<PublicKey> validator() {
-            return identity.validator().get().map(Signer::publicKey);
+            return identity.validatorKey();
         }
 
         private PeerExchange.Received receive(Node from, List<PeerRecord> records) {

@@ -1,0 +1,113 @@
+package io.quorate.cli.signer;
+
+import io.quorate.cli.node.Logging;
+import io.quorate.cli.node.ParentWatch;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.LogConfig;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.daemon.LogQueue;
+import io.quorate.node.daemon.Signals;
+import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.node.signer.SignerHome;
+import io.quorate.node.signer.SignerServer;
+import io.quorate.protocol.types.PeerId;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate signer run}: the daemon. */
+@Command(
+        name = "run",
+        header = "Sign for one node at a time, and never two conflicting votes.",
+        sortOptions = false,
+        footer = {
+            "",
+            "Example:",
+            "  quorate signer run --base-path signer --chain genesis.json --pin-file pin --node PEER_ID"
+        })
+final class RunSignerCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private final SignerOptions signer = new SignerOptions();
+
+    @Mixin
+    private final SignerSecrets secrets = new SignerSecrets();
+
+    @Option(
+            names = "--node",
+            required = true,
+            split = ",",
+            paramLabel = "PEER_ID",
+            description = "The nodes that may be served, as quorate key inspect prints them.")
+    private List<String> nodes = List.of();
+
+    @Option(names = "--listen-addr", paramLabel = "IP", description = "The listen address for nodes. Default: all.")
+    private Optional<InetAddress> address = Optional.empty();
+
+    @Option(names = "--port", paramLabel = "PORT", description = "The listen port for nodes. Default: 30444.")
+    private int port = 30_444;
+
+    @Option(
+            names = "--prometheus-port",
+            paramLabel = "PORT",
+            description = "The port of /metrics and /health. Default: 9715.")
+    private int httpPort = 9_715;
+
+    @Option(names = "--prometheus-external", description = "Serve these on all interfaces, not only on loopback.")
+    private boolean httpExternal;
+
+    @Option(names = "--log-format", paramLabel = "text|json", description = "The log format. Default: text.")
+    private LogConfig.Format format = LogConfig.Format.TEXT;
+
+    @Option(names = "--exit-with-parent", hidden = true, description = "Stop when standard input ends.")
+    private boolean exitWithParent;
+
+    RunSignerCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        Set<PeerId> pinned = nodes.stream()
+                .map(text -> OperatorException.check("--node " + text + ": ", () -> PeerIds.parse(text)))
+                .collect(Collectors.toSet());
+        InetSocketAddress listen = socket("--port", address, port);
+        InetSocketAddress http = socket(
+                "--prometheus-port",
+                httpExternal ? Optional.empty() : Optional.of(InetAddress.getLoopbackAddress()),
+                httpPort);
+        SignerHome home = secrets.open(signer, terminal);
+        if (exitWithParent) {
+            ParentWatch.start(terminal.in());
+        }
+        Logging.configure(new LogConfig("info", new TreeMap<>(), format));
+        try (SignerServer server = SignerServer.start(home, signer.chain(), pinned, listen, http)) {
+            CompletableFuture<Boolean> stop = new CompletableFuture<>();
+            Signals.on("TERM", () -> stop.complete(true));
+            Signals.on("INT", () -> stop.complete(true));
+            if (CompletableFuture.anyOf(stop, server.failure()).join() instanceof Throwable cause) {
+                throw OperatorException.failure("the signer stopped: " + cause.getMessage(), cause);
+            }
+            return 0;
+        } finally {
+            LogQueue.flushAll();
+        }
+    }
+
+    private static InetSocketAddress socket(String option, Optional<InetAddress> address, int port) {
+        if (port < 0 || port > 65_535) {
+            throw OperatorException.usage(option + ": give a number from 0 to 65535");
+        }
+        return address.map(ip -> new InetSocketAddress(ip, port)).orElseGet(() -> new InetSocketAddress(port));
+    }
+}

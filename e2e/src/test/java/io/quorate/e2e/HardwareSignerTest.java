@@ -1,0 +1,280 @@
+package io.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.Keystore;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.node.signer.SignerHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows signer.md with SoftHSM2: dave, one of four validators, rotates to a key in the token. Then his two nodes and the
+ * signer are killed under load. {@code -Dsigner.kills=N} sets the number of kills, {@code -Dseed=N} the random seed.
+ */
+class HardwareSignerTest {
+    private static final int KILLS = Integer.getInteger("signer.kills", 4);
+    private static final int CLIENT_PAUSE_MS = 40;
+    private static final DevelopmentKeys DAVE = DevelopmentKeys.DAVE;
+
+    @TempDir
+    Path directory;
+
+    private final Random random = new Random(Long.getLong("seed", 1));
+    private final int port = TestPorts.free();
+    private final Rpc signerHttp = new Rpc(TestPorts.free());
+    private final Member spare = Member.of(DevelopmentKeys.EVE);
+    private final Map<String, NodeProcess> processes = new TreeMap<>();
+    private final AtomicInteger acknowledged = new AtomicInteger();
+    private final SignedVotes signed = new SignedVotes();
+    private final ExecutorService clients = Executors.newCachedThreadPool();
+    private TestNetwork network;
+    private Shell shell;
+    private List<String> page;
+
+    @BeforeEach
+    void makeToken() throws Exception {
+        Programs.require("softhsm2-util", "apt-get install softhsm2");
+        network = new TestNetwork(
+                directory, "local4", DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE, DAVE);
+        shell = Shell.in(directory);
+        page = Document.of("signer.md").blocks("sh").stream()
+                .map(block -> block.strip()
+                        .replace("ACCOUNT", DAVE.account().publicKey().toHex())
+                        .replace("OLDKEY", DAVE.validator().publicKey().toHex()))
+                .toList();
+        Files.write(directory.resolve("genesis.json"), Chains.bytes("local4"));
+        succeed(
+                "umask 077; mkdir tokens; echo directories.tokendir = $PWD/tokens >softhsm.conf; echo 123456 >pin; echo secret >passphrase");
+        succeed("softhsm2-util --init-token --free --label quorate --pin 123456 --so-pin 654321");
+    }
+
+    @AfterEach
+    void stop() {
+        clients.shutdownNow();
+        processes.values().forEach(NodeProcess::close);
+        network.close();
+    }
+
+    @Test
+    void aMissingLibraryAMissingTokenAndAWrongPinEachGetOneLine() throws Exception {
+        String newKey = page.get(0).replace("--passphrase-file passphrase", "");
+        assertThat(run(newKey.replace("libsofthsm2.so", "none.so")).err())
+                .hasLineCount(1)
+                .contains("there is no PKCS #11 library", "install");
+        assertThat(run(newKey.replace("--token quorate", "--token other")).err())
+                .hasLineCount(1)
+                .contains("finds no token other", "connect it");
+        Programs.Ran wrong = run("echo 000000 >pin; " + newKey);
+        assertThat(wrong.err()).hasLineCount(1).contains("wrong PIN for token quorate", "delete signer/wrong-pin");
+        assertThat(wrong.status()).isEqualTo(2);
+        assertThat(run("echo 123456 >pin; " + newKey).err()).hasLineCount(1).contains("is not tried again");
+    }
+
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void aValidatorMovesToATokenAndNeverEquivocatesWhileItsNodesAndSignerAreKilled() throws Exception {
+        Member dave = network.member(DAVE);
+        List<Member> witnesses = network.members().subList(0, 2);
+        moveToSigner(dave);
+        witnesses.forEach(member -> clients.execute(() -> write(member)));
+
+        for (int kill = 0; kill < KILLS; kill++) {
+            if (kill == KILLS / 2) {
+                // From here on no block is final without the token.
+                network.process(network.member(DevelopmentKeys.CHARLIE)).kill();
+            }
+            awaitVotes();
+            until(
+                    "one node to sign and one to wait",
+                    () -> Stream.of(signing(dave), signing(spare))
+                            .toList()
+                            .containsAll(List.of("SIGNING", "SIGNER_BUSY")));
+            Member voting = signing(dave).equals("SIGNER_BUSY") ? spare : dave;
+            if (kill % 2 == 0) {
+                processes.get(voting.name()).kill();
+                startNode(voting);
+            } else {
+                killSigner(voting);
+                startSigner();
+            }
+        }
+        awaitVotes();
+        pauseSigner(signing(dave).equals("SIGNER_BUSY") ? spare : dave);
+        awaitVotes();
+
+        for (Member member : witnesses) {
+            JsonNode evidence = network.client(member).result("consensus.evidence", Map.of());
+            assertThat(evidence.path("pending")).isEmpty();
+            assertThat(evidence.path("penaltyCount").asLong(-1)).isZero();
+        }
+        assertThat(signed.rounds()).isGreaterThan(KILLS);
+        processes.get("signer").requestStop();
+        assertThat(processes.get("signer").awaitEnd()).isZero();
+        for (NodeProcess process : processes.values()) {
+            assertThat(process.err()).isEmpty();
+            assertThat(process.out()).doesNotContain(" ERROR ", "Exception");
+        }
+    }
+
+    private void moveToSigner(Member dave) throws Exception {
+        succeed(page.get(0));
+        // The spare has a node key, and no consensus key.
+        Keystore.open(NodeKeys.directory(directory.resolve(spare.name())))
+                .store("node", spare.keys().node(), Optional.empty());
+        for (Member member : network.members().subList(0, 3)) {
+            network.start(member);
+        }
+        startNode(dave);
+        until(
+                "dave to vote with his local key",
+                () -> signing(dave).equals("SIGNING")
+                        && get(network.client(dave), "/ready").status() == 200);
+        String rotate = page.get(2) + " --rpc " + network.client(dave).url();
+        assertThat(run(rotate).err()).contains("could not vote with key");
+        startSigner();
+        until("the signer to serve dave", () -> processes.get(dave.name()).out().contains("serves this node"));
+        succeed(rotate);
+        startNode(spare);
+        until("the rotation", () -> processes.get(dave.name()).out().contains("key rotated"));
+    }
+
+    private void startNode(Member member) throws IOException {
+        List<String> words = new ArrayList<>(
+                member.words("local4", directory.resolve(member.name()).toString()));
+        words.remove("--" + spare.name());
+        words.addAll(List.of(
+                "--listen-addr=127.0.0.1",
+                "--prometheus-port=" + member.metrics(),
+                "--bootnodes=" + network.members().get(0).address(),
+                "--signer=/ip4/127.0.0.1/tcp/" + port + "/p2p/"
+                        + new SignerHome(directory.resolve("signer")).peerId()));
+        processes.put(member.name(), NodeProcess.start(directory, member.name(), words));
+    }
+
+    private void startSigner() throws IOException {
+        String line = page.get(1)
+                        .substring("quorate ".length())
+                        .replace(
+                                "NODE_ID",
+                                PeerIds.of(DAVE.node().publicKey()) + ","
+                                        + PeerIds.of(spare.keys().node().publicKey()))
+                + " --exit-with-parent --listen-addr 127.0.0.1 --port " + port + " --prometheus-port "
+                + signerHttp.url().getPort();
+        processes.put(
+                "signer",
+                NodeProcess.start(
+                        List.of("env", "--chdir=" + directory, "SOFTHSM2_CONF=softhsm.conf"),
+                        directory,
+                        "signer",
+                        ChildJava.MAIN,
+                        List.of(line.split(" "))));
+    }
+
+    /** Also checks its journal for conflicting votes that no other node has received. */
+    private void killSigner(Member voting) throws Exception {
+        processes.get("signer").kill();
+        signed.gather(directory.resolve("signer/keys/first"), "local4", directory.resolve("copy"));
+        until("the node to miss its signer", () -> signing(voting).equals("SIGNER_ABSENT"));
+        Rpc.Answer health = get(network.client(voting), "/health");
+        assertThat(health.status()).isEqualTo(503);
+        assertThat(health.body()).contains("not connected to its signer");
+    }
+
+    private void pauseSigner(Member voting) throws Exception {
+        Rpc metrics = new Rpc(voting.metrics());
+        succeed("kill -STOP " + processes.get("signer").pid());
+        until(
+                "the node to report a slow signer",
+                () -> get(metrics, "/metrics").body().contains("consensus_signing{reason=\"signer_slow\"} 0"));
+        succeed("kill -CONT " + processes.get("signer").pid());
+    }
+
+    /** Waits for a random number of further signatures and acknowledged writes. */
+    private void awaitVotes() throws InterruptedException {
+        long signatures = signatures() + 15 + random.nextInt(20);
+        int writes = acknowledged.get() + 10;
+        until("votes and finality", () -> acknowledged.get() >= writes && signatures() >= signatures);
+    }
+
+    private long signatures() throws InterruptedException {
+        Matcher count = Pattern.compile("signer_signing_seconds_count (\\d+)")
+                .matcher(get(signerHttp, "/metrics").body());
+        return count.find() ? Long.parseLong(count.group(1)) : 0;
+    }
+
+    private String signing(Member member) throws InterruptedException {
+        try {
+            return network.client(member)
+                    .answer("consensus.health", Map.of())
+                    .at("/result/signing")
+                    .asText();
+        } catch (IOException e) {
+            return "down";
+        }
+    }
+
+    private static Rpc.Answer get(Rpc server, String path) throws InterruptedException {
+        try {
+            return server.get(path);
+        } catch (IOException e) {
+            return new Rpc.Answer(0, "down");
+        }
+    }
+
+    private void write(Member member) {
+        for (int i = 0; !clients.isShutdown(); i++) {
+            try {
+                TimeUnit.MILLISECONDS.sleep(CLIENT_PAUSE_MS);
+                if (network.client(member)
+                        .answer("kv.put", Map.of("key", member.name() + i, "value", "v"))
+                        .has("result")) {
+                    acknowledged.incrementAndGet();
+                }
+            } catch (IOException e) {
+                // Continue with the next key.
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    private void until(String what, Await.Condition condition) throws InterruptedException {
+        Await.until(what, () -> processes + "\n" + network, () -> {
+            assertThat(processes.values()).allMatch(process -> process.err().isEmpty());
+            return condition.holds();
+        });
+    }
+
+    private Programs.Ran run(String lines) throws IOException, InterruptedException {
+        return shell.run("export SOFTHSM2_CONF=softhsm.conf\n" + lines);
+    }
+
+    private void succeed(String lines) throws IOException, InterruptedException {
+        Programs.Ran ran = run(lines);
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+}

@@ -1,0 +1,76 @@
+package io.quorate.node.signer;
+
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.safety.KeyHistory;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Round;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.journal.FileSigningJournal;
+import io.quorate.storage.journal.JournalLimits;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The open journal of one key of a signer. Its directory is locked. Every failure to open is an {@link OperatorException}. */
+public record SignerJournal(BasePath base, FileSigningJournal file, KeyHistory history) implements AutoCloseable {
+    /** Smaller than a node's, since it holds no blocks. */
+    private static final JournalLimits LIMITS = new JournalLimits(4L << 20, 1L << 20);
+
+    /** Begins a journal, where there is none. */
+    static void create(Path directory, ChainId chain, Round floor) {
+        try (BasePath base = lock(directory)) {
+            if (FileSigningJournal.exists(base)) {
+                throw OperatorException.usage("there is a journal in " + base.journal()
+                        + ": only if the signer refuses it, move that directory away");
+            }
+            try (FileSigningJournal file = FileSigningJournal.open(base, chain, LIMITS)) {
+                KeyHistory.begin(file, floor);
+            }
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Unlike a node, a signer cannot ask anybody what it signed. So it never begins a journal by itself. */
+    static SignerJournal open(Path directory, ChainId chain) {
+        BasePath base = lock(directory);
+        Optional<FileSigningJournal> file = Optional.empty();
+        try {
+            if (!FileSigningJournal.exists(base)) {
+                throw lost(base, "missing");
+            }
+            FileSigningJournal opened = FileSigningJournal.open(base, chain, LIMITS);
+            file = Optional.of(opened);
+            return new SignerJournal(base, opened, KeyHistory.recover(opened).orElseThrow(() -> lost(base, "empty")));
+        } catch (RuntimeException e) {
+            file.ifPresent(FileSigningJournal::close);
+            base.close();
+            if (e instanceof StorageException storage) {
+                throw FileSigningJournal.isDamage(storage)
+                        ? lost(base, "damaged")
+                        : OperatorException.failure(String.valueOf(e.getMessage()), e);
+            }
+            throw e;
+        }
+    }
+
+    private static BasePath lock(Path directory) {
+        try {
+            return BasePath.lock(directory);
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static OperatorException lost(BasePath base, String state) {
+        return OperatorException.usage("the signing journal in " + base.journal() + " is " + state
+                + ", so it is unknown what this key signed: see quorate signer recover --help");
+    }
+
+    @Override
+    public void close() {
+        try (base) {
+            file.close();
+        }
+    }
+}

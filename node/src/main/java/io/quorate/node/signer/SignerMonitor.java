@@ -1,0 +1,108 @@
+package io.quorate.node.signer;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.node.http.HttpAnswer;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.SignerCall;
+import io.quorate.protocol.types.SignerReply;
+import io.quorate.protocol.types.SigningRequest;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The log, metrics and health of a signer. Thread-safe. */
+final class SignerMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.signer");
+
+    /** For each cause, so that strangers cannot hide a conflict. The metric counts all refusals. */
+    private static final int MAX_LINES_PER_MINUTE = 60;
+
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final Timer signing = Timer.builder("signer.signing")
+            .description("Time to sign a request and make it durable")
+            .register(registry);
+    private final Map<SignerReply.Cause, Set<String>> logged = new EnumMap<>(SignerReply.Cause.class);
+    private long minuteStart = System.nanoTime();
+    private volatile boolean serving;
+
+    /** Why the latest vote of this session was refused, if it was. */
+    private volatile Optional<String> refusal = Optional.empty();
+
+    SignerMonitor() {
+        Gauge.builder("signer.serving", () -> serving ? 1 : 0)
+                .description("1 while a node is served")
+                .register(registry);
+        for (SignerReply.Cause cause : SignerReply.Cause.values()) {
+            refusals(cause).increment(0);
+        }
+    }
+
+    private Counter refusals(SignerReply.Cause cause) {
+        return Counter.builder("signer.refusals")
+                .description("Refused calls")
+                .tag("cause", label(cause))
+                .register(registry);
+    }
+
+    private static String label(SignerReply.Cause cause) {
+        return cause.name().toLowerCase(Locale.ROOT);
+    }
+
+    void opened(PeerId node) {
+        serving = true;
+        refusal = Optional.empty();
+        LOG.info("serving node {}", node);
+    }
+
+    void closed(PeerId node) {
+        serving = false;
+        LOG.info("the connection of node {} has ended", node);
+    }
+
+    void replied(SignerCall call, SignerReply reply, long nanos) {
+        if (reply instanceof SignerReply.Signed) {
+            signing.record(nanos, TimeUnit.NANOSECONDS);
+        }
+        if (call instanceof SigningRequest.OfVote) {
+            refusal = reply instanceof SignerReply.Refused refused
+                    ? Optional.of("refused " + refused.reason())
+                    : Optional.empty();
+        }
+    }
+
+    /** Nodes repeat their calls, so a line is logged once a minute. */
+    synchronized void refused(PeerId node, SignerReply.Refused refused) {
+        refusals(refused.cause()).increment();
+        if (System.nanoTime() - minuteStart > TimeUnit.MINUTES.toNanos(1)) {
+            minuteStart = System.nanoTime();
+            logged.clear();
+        }
+        Set<String> lines = logged.computeIfAbsent(refused.cause(), cause -> new HashSet<>());
+        String line = "refused node " + node + " (" + label(refused.cause()) + "): " + refused.reason();
+        if (lines.size() < MAX_LINES_PER_MINUTE && lines.add(line)) {
+            LOG.warn("{}", line);
+        }
+    }
+
+    String scrape() {
+        return registry.scrape();
+    }
+
+    HttpAnswer health() {
+        Optional<String> problem = serving ? refusal : Optional.of("no node is served");
+        return HttpAnswer.text(
+                problem.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
+                problem.orElse("serving"));
+    }
+}

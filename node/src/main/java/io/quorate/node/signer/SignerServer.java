@@ -1,0 +1,312 @@
+package io.quorate.node.signer;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.memory.MemoryBudget;
+import io.quorate.node.metrics.MetricsServer;
+import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.node.p2p.identity.NodeCertificate;
+import io.quorate.node.p2p.identity.NodeKey;
+import io.quorate.node.p2p.identity.PrintableText;
+import io.quorate.node.p2p.identity.Tls;
+import io.quorate.node.transport.Clocks;
+import io.quorate.node.transport.Transport;
+import io.quorate.protocol.codec.SignerCodec;
+import io.quorate.protocol.safety.SigningService;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.SignerCall;
+import io.quorate.protocol.types.SignerReply;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The signer daemon. One event loop has the connections; one worker owns the {@link SigningService}, and waits for disk and
+ * token. If either fails, nothing more is signed and {@link #failure} completes.
+ */
+public final class SignerServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.signer");
+
+    /** A node pings each second. After this silence, a spare can take over. */
+    private static final int IDLE_SECONDS = 5;
+
+    /** Maximum number of connections that are not served. The oldest is closed. */
+    private static final int MAX_WAITING = 16;
+
+    /** Enough for the first call, to which an unknown node gets its refusal. */
+    private static final int MAX_UNKNOWN_CALL_BYTES = 128;
+
+    /** For all calls whose replies have not left. A connection whose call does not fit is closed. */
+    private static final int MAX_QUEUED_BYTES = 32 << 20;
+
+    /** A short call counts as this long, so that at most 1,024 wait. */
+    private static final int MIN_CALL_BYTES = 32 << 10;
+
+    private final Set<PeerId> nodes;
+    private final SigningService service;
+    private final List<SignerJournal> journals;
+    private final SignerMonitor monitor = new SignerMonitor();
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final EventLoopGroup loop = Transport.BEST.eventLoops(1, "signer-io");
+    private final ExecutorService worker = Executors.newSingleThreadExecutor(new DefaultThreadFactory("signer", true));
+    private Optional<MetricsServer> metrics = Optional.empty();
+    private int port;
+
+    // Owned by the event loop.
+    private final Deque<NodeConnection> waiting = new ArrayDeque<>();
+    private long connections;
+    private int queuedBytes;
+
+    private SignerServer(Set<PeerId> nodes, SigningService service, List<SignerJournal> journals) {
+        this.nodes = Set.copyOf(nodes);
+        this.service = service;
+        this.journals = List.copyOf(journals);
+    }
+
+    /**
+     * Opens all keys and journals, and listens.
+     *
+     * @param nodes the nodes that may be served
+     * @param http where {@code /metrics} and {@code /health} are served
+     * @throws OperatorException if the signer cannot start
+     */
+    public static SignerServer start(
+            SignerHome home, ChainId chain, Set<PeerId> nodes, InetSocketAddress listen, InetSocketAddress http) {
+        if (home.names().isEmpty()) {
+            throw home.empty();
+        }
+        NodeKey identity = home.identity();
+        SignerServer server = open(home, chain, nodes);
+        try {
+            server.serveHttp(http);
+            server.listen(identity, listen);
+            return server;
+        } catch (RuntimeException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    private static SignerServer open(SignerHome home, ChainId chain, Set<PeerId> nodes) {
+        List<SignerJournal> journals = new ArrayList<>();
+        List<SigningService.GuardedKey> keys = new ArrayList<>();
+        try {
+            for (String name : home.names()) {
+                SignerJournal journal = home.journal(name, chain);
+                journals.add(journal);
+                keys.add(new SigningService.GuardedKey(home.signer(name), journal.history()));
+                LOG.info(
+                        "key {} is {}: floor {}, {} stored votes",
+                        name,
+                        home.publicKey(name).brief(),
+                        journal.history().floor(),
+                        journal.history().votes().size());
+            }
+            return new SignerServer(
+                    nodes,
+                    OperatorException.check("move a key's directory away: ", () -> new SigningService(chain, keys)),
+                    journals);
+        } catch (RuntimeException e) {
+            journals.forEach(SignerJournal::close);
+            throw e;
+        }
+    }
+
+    private void serveHttp(InetSocketAddress address) {
+        try {
+            metrics = Optional.of(MetricsServer.start(
+                    address,
+                    monitor::scrape,
+                    Optional.of(monitor::health),
+                    new LimitTree(Clocks.system(), MemoryBudget.MINIMUM)));
+        } catch (IOException e) {
+            throw OperatorException.failure(
+                    "cannot serve metrics (" + e.getMessage() + "): choose another --prometheus-port", e);
+        }
+    }
+
+    private void listen(NodeKey identity, InetSocketAddress address) {
+        Tls tls = Tls.of(NodeCertificate.of(identity));
+        ChannelFuture bound = new ServerBootstrap()
+                .group(loop)
+                .channel(Transport.BEST.listening())
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        if (waiting.size() == MAX_WAITING) {
+                            waiting.removeFirst().close();
+                        }
+                        NodeConnection connection = new NodeConnection(channel);
+                        waiting.addLast(connection);
+                        channel.pipeline()
+                                .addLast(
+                                        tls.server().newHandler(channel.alloc()),
+                                        new ReadTimeoutHandler(IDLE_SECONDS),
+                                        connection);
+                    }
+                })
+                .bind(address)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw OperatorException.failure("cannot listen on port " + address.getPort() + " ("
+                    + Transport.reason(bound.cause()) + "): choose another --port or --listen-addr");
+        }
+        port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+        LOG.info(
+                "listening on {}; /metrics and /health on port {}",
+                Multiaddr.of(address.getAddress(), port).withPeer(identity.peerId()),
+                httpPort());
+    }
+
+    int port() {
+        return port;
+    }
+
+    int httpPort() {
+        return metrics.orElseThrow().address().getPort();
+    }
+
+    /** Completes with the reason if a journal or a token fails. */
+    public CompletableFuture<Throwable> failure() {
+        return failure;
+    }
+
+    @Override
+    public void close() {
+        metrics.ifPresent(MetricsServer::close);
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        // Not shutdownNow: an interrupt during a write would close the journal's file.
+        worker.shutdown();
+        try {
+            if (worker.awaitTermination(IDLE_SECONDS, TimeUnit.SECONDS)) {
+                journals.forEach(SignerJournal::close);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class NodeConnection extends SignerChannel {
+        private Optional<SigningService.Client> client = Optional.empty();
+        private boolean hasCalled;
+        private boolean reachedService;
+        private boolean served;
+
+        NodeConnection(Channel channel) {
+            super(channel);
+        }
+
+        @Override
+        int authenticated(PeerId peer) {
+            client = Optional.of(new SigningService.Client(peer, connections++));
+            return nodes.contains(peer) ? SignerCodec.MAX_CALL_BYTES : MAX_UNKNOWN_CALL_BYTES;
+        }
+
+        @Override
+        void received(byte[] message) {
+            SigningService.Client caller = client.orElseThrow();
+            int bytes = Math.max(MIN_CALL_BYTES, message.length);
+            if ((hasCalled && !served) || queuedBytes + bytes > MAX_QUEUED_BYTES) {
+                close();
+                return;
+            }
+            hasCalled = true;
+            queuedBytes += bytes;
+            if (nodes.contains(caller.node())) {
+                reachedService = true;
+                worker.execute(() -> work(caller, message, bytes));
+            } else {
+                reply(
+                        new SignerReply.Refused(
+                                SignerReply.Cause.UNKNOWN_NODE,
+                                "to serve this node, start the signer with --node " + caller.node()),
+                        bytes);
+            }
+        }
+
+        /** Runs on the worker. */
+        private void work(SigningService.Client caller, byte[] message, int bytes) {
+            try {
+                if (!failure.isDone()) {
+                    SignerReply reply = decide(caller, message);
+                    loop.execute(() -> reply(reply, bytes));
+                }
+            } catch (RuntimeException | Error e) {
+                failure.complete(e);
+            }
+        }
+
+        private SignerReply decide(SigningService.Client caller, byte[] message) {
+            SignerCall call;
+            try {
+                call = SignerCodec.decodeCall(message);
+            } catch (IllegalArgumentException e) {
+                return new SignerReply.Refused(
+                        SignerReply.Cause.INVALID_REQUEST,
+                        PrintableText.printable(String.valueOf(e.getMessage()), 200));
+            }
+            long start = System.nanoTime();
+            SignerReply reply = service.reply(caller, call);
+            monitor.replied(call, reply, System.nanoTime() - start);
+            return reply;
+        }
+
+        private void reply(SignerReply reply, int bytes) {
+            PeerId node = client.orElseThrow().node();
+            if (reply instanceof SignerReply.Refused refused) {
+                monitor.refused(node, refused);
+            } else if (reply instanceof SignerReply.Opened && waiting.remove(this)) {
+                served = true;
+                monitor.opened(node);
+            }
+            send(SignerCodec.encode(reply), () -> {
+                queuedBytes -= bytes;
+                if (!served) {
+                    close();
+                }
+            });
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            waiting.remove(this);
+            if (reachedService) {
+                SigningService.Client caller = client.orElseThrow();
+                // After its calls, so that the next node gets every vote that this one has asked for.
+                worker.execute(() -> service.disconnected(caller));
+                if (served) {
+                    monitor.closed(caller.node());
+                }
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            LOG.debug("closing the connection from {}: {}", channel.remoteAddress(), Transport.reason(cause));
+            close();
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package io.quorate.node.signer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.health.NodeSigning;
+import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.node.p2p.identity.NodeKey;
+import io.quorate.node.rpc.LogCapture;
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.SigningRequest;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.Vote;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The daemon and its clients, over TLS on loopback. */
+@Timeout(120)
+class SignerServerTest {
+    private static final ChainId CHAIN = Chains.load("local4").chain();
+    private static final NodeKey NODE = NodeKey.of(DevelopmentKeys.ALICE.node().seed());
+    private static final NodeKey SPARE = NodeKey.of(DevelopmentKeys.BOB.node().seed());
+    private static final NodeKey STRANGER =
+            NodeKey.of(DevelopmentKeys.EVE.node().seed());
+    private static final Subject NULLIFY = Subject.nullify(Round.of(1, 1));
+
+    @TempDir
+    Path directory;
+
+    private final BlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
+    private final ValidatorKeyring keyring = ValidatorKeyring.fixed(Optional.empty());
+    private final List<SignerClient> clients = new ArrayList<>();
+    private SignatureScheme scheme = SignatureSchemes.ed25519();
+    private SignerHome home;
+    private SignerServer server;
+
+    private void start() {
+        home = new SignerHome(directory);
+        home.generate("first", CHAIN, scheme);
+        listen(0);
+    }
+
+    private void listen(int port) {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        server = SignerServer.start(
+                home,
+                CHAIN,
+                Set.of(NODE.peerId(), SPARE.peerId()),
+                new InetSocketAddress(loopback, port),
+                new InetSocketAddress(loopback, 0));
+    }
+
+    private SignerClient connect(NodeKey node, PeerId pinned) {
+        SignerClient client = SignerClient.start(
+                Multiaddr.of(InetAddress.getLoopbackAddress(), server.port()).withPeer(pinned),
+                node,
+                CHAIN,
+                scheme,
+                keyring,
+                inputs::offer);
+        clients.add(client);
+        return client;
+    }
+
+    @AfterEach
+    void stop() {
+        clients.forEach(SignerClient::close);
+        server.close();
+    }
+
+    private SigningRequest vote(Subject subject) {
+        return new SigningRequest.OfVote(home.publicKey("first"), subject, Optional.empty());
+    }
+
+    private static void awaitProblem(SignerClient client, NodeSigning state, String detail)
+            throws InterruptedException {
+        while (client.problem()
+                .filter(problem -> problem.state() == state && problem.detail().contains(detail))
+                .isEmpty()) {
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+    }
+
+    private String get(String path) throws Exception {
+        HttpResponse<String> response = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .build()
+                .send(
+                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.httpPort() + path))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body();
+    }
+
+    static List<String> schemes() {
+        return SignatureSchemes.IDS;
+    }
+
+    @ParameterizedTest
+    @MethodSource("schemes")
+    void everySchemeSignsAndRepeatsItsAnswerAfterARestart(String id) throws Exception {
+        scheme = SignatureSchemes.byId(id).orElseThrow();
+        start();
+        connect(NODE, home.peerId());
+        assertThat(inputs.take()).isInstanceOf(Input.SignerOpened.class);
+        keyring.request(vote(NULLIFY));
+        Input.Signed signed = (Input.Signed) inputs.take();
+
+        server.close();
+        listen(server.port());
+
+        assertThat(((Input.SignerOpened) inputs.take()).keys().get(0).votes())
+                .extracting(Vote::signature)
+                .containsExactly(signed.signature());
+        keyring.request(vote(NULLIFY));
+        assertThat(inputs.take()).isEqualTo(signed);
+    }
+
+    @Test
+    void aSpareTakesOverAndItsConflictIsRefusedLoggedAndCounted() throws Exception {
+        start();
+        assertThat(get("/health")).startsWith("503 no node is served");
+        SignerClient first = connect(NODE, home.peerId());
+        inputs.take();
+        keyring.request(vote(NULLIFY));
+        inputs.take();
+        assertThat(get("/health")).startsWith("200");
+        SignerClient spare = connect(SPARE, home.peerId());
+        awaitProblem(spare, NodeSigning.SIGNER_BUSY, NODE.peerId().text());
+        first.close();
+        inputs.take();
+
+        try (LogCapture log = new LogCapture("quorate.signer")) {
+            keyring.request(vote(Subject.finalize(NULLIFY.round(), View.ZERO, new BlockId(CHAIN.hash()))));
+            awaitProblem(spare, NodeSigning.SIGNER_REFUSES, "contradicts the nullify 1/1");
+            assertThat(get("/health")).startsWith("503 refused finalize 1/1");
+            assertThat(log.lines()).anyMatch(line -> line.contains("refused node " + SPARE.peerId() + " (conflict)"));
+        }
+        assertThat(get("/metrics"))
+                .contains(
+                        "signer_refusals_total{cause=\"conflict\"} 1",
+                        "signer_signing_seconds_count 1",
+                        "signer_serving 1");
+    }
+
+    @Test
+    void bothSidesAcceptOnlyPinnedKeys() throws Exception {
+        start();
+        awaitProblem(connect(STRANGER, home.peerId()), NodeSigning.SIGNER_REFUSES, "--node " + STRANGER.peerId());
+        awaitProblem(connect(NODE, STRANGER.peerId()), NodeSigning.SIGNER_ABSENT, "not the one in --signer");
+        assertThat(inputs).isEmpty();
+    }
+
+    @Test
+    void anInvalidSignatureNeverReachesTheReplica() throws Exception {
+        start();
+        scheme = SignatureSchemes.byId("ml-dsa-65").orElseThrow();
+        SignerClient client = connect(NODE, home.peerId());
+        awaitProblem(client, NodeSigning.SIGNER_ABSENT, "invalid signature");
+        assertThatThrownBy(() -> client.signed(vote(NULLIFY), NODE.sign(new byte[1])))
+                .hasMessageContaining("invalid signature");
+        assertThat(inputs).isEmpty();
+        assertThat(keyring.held()).isEmpty();
+    }
+}

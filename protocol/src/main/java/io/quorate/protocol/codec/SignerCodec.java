@@ -1,0 +1,147 @@
+package io.quorate.protocol.codec;
+
+import com.google.protobuf.ByteString;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.codec.MessageShape.Field;
+import io.quorate.protocol.codec.wire.SignerWire;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.HistoryAnswer;
+import io.quorate.protocol.types.SignerCall;
+import io.quorate.protocol.types.SignerReply;
+import io.quorate.protocol.types.SigningRequest;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Encodes the messages of {@code signer.proto}. Decoding throws {@link IllegalArgumentException} with a reason. Thread-safe. */
+public final class SignerCodec {
+    /** Covers a vote's subject, index, tags and lengths. */
+    private static final int VOTE_BYTES = Signature.MAX_BYTES + 128;
+
+    /** Maximum length of a call: a full history answer. */
+    public static final int MAX_CALL_BYTES = (HistoryAnswer.MAX_VOTES + 1) * VOTE_BYTES + 2 * PublicKey.MAX_BYTES;
+
+    /** Maximum length of a reply: all keys with all their votes. */
+    public static final int MAX_REPLY_BYTES =
+            SignerReply.MAX_KEYS * ((SignerReply.MAX_VOTES + 1) * VOTE_BYTES + PublicKey.MAX_BYTES);
+
+    private static final int VERSION = 1;
+    private static final int MAX_REASON_BYTES = 1_024;
+    private static final Schema SCHEMA = Schema.within(Limits.WIDEST);
+    private static final MessageShape KEY = MessageShape.of(
+            "signer's key",
+            Field.bytes(1, PublicKey.MAX_BYTES),
+            Field.bytes(2, Signature.MAX_BYTES),
+            Field.messages(3, SCHEMA.vote(), SignerReply.MAX_VOTES));
+    private static final MessageShape REPLY = MessageShape.of(
+            "signer's reply",
+            Field.message(1, MessageShape.of("list of keys", Field.messages(1, KEY, SignerReply.MAX_KEYS))),
+            Field.bytes(2, Signature.MAX_BYTES),
+            Field.message(3, MessageShape.of("refusal", Field.number(1), Field.bytes(2, MAX_REASON_BYTES))));
+
+    private SignerCodec() {}
+
+    public static byte[] encode(SignerCall call) {
+        SignerWire.SignerCall.Builder wire = SignerWire.SignerCall.newBuilder();
+        if (call instanceof SignerCall.Open open) {
+            wire.setOpen(SignerWire.SignerCall.Open.newBuilder()
+                    .setVersion(VERSION)
+                    .setChainId(ToWire.shared(open.chain().hash().toBytes())));
+        } else if (call instanceof SigningRequest.OfVote vote) {
+            wire.setVote(SignerWire.SignerCall.UnsignedVote.newBuilder()
+                    .setKey(ToWire.shared(vote.key().toBytes()))
+                    .setSubject(ToWire.subject(vote.subject()))
+                    .setHeader(vote.proposed()
+                            .map(header -> ToWire.shared(header.toBytes()))
+                            .orElse(ByteString.EMPTY)));
+        } else if (call instanceof SigningRequest.OfQuery query) {
+            wire.setQuery(ToWire.historyQuery(query.query()));
+        } else if (call instanceof SigningRequest.OfAnswer answer) {
+            wire.setAnswer(ToWire.historyAnswer(answer.answer()));
+        }
+        return wire.build().toByteArray();
+    }
+
+    public static byte[] encode(SignerReply reply) {
+        SignerWire.SignerReply.Builder wire = SignerWire.SignerReply.newBuilder();
+        if (reply instanceof SignerReply.Opened opened) {
+            wire.setOpened(SignerWire.SignerReply.Opened.newBuilder()
+                    .addAllKeys(opened.keys().stream().map(SignerCodec::toWire).toList()));
+        } else if (reply instanceof SignerReply.Signed signed) {
+            wire.setSignature(ToWire.signature(signed.signature()));
+        } else if (reply instanceof SignerReply.Refused refused) {
+            wire.setRefused(SignerWire.SignerReply.Refused.newBuilder()
+                    .setCause(refused.cause().code())
+                    .setReason(refused.reason()));
+        }
+        return wire.build().toByteArray();
+    }
+
+    private static SignerWire.SignerReply.Key toWire(SignerReply.HeldKey held) {
+        return SignerWire.SignerReply.Key.newBuilder()
+                .setKey(ToWire.shared(held.key().toBytes()))
+                .setProof(ToWire.signature(held.proof()))
+                .addAllVotes(held.votes().stream().map(ToWire::vote).toList())
+                .build();
+    }
+
+    public static SignerCall decodeCall(byte[] bytes) {
+        SignerWire.SignerCall wire = Parsing.parse(bytes, SCHEMA.signerCall(), SignerWire.SignerCall.parser());
+        FromWire.require(wire.getAnswer().getSignature().isEmpty(), "a history answer is signed already");
+        return switch (wire.getBodyCase()) {
+            case OPEN -> open(wire.getOpen());
+            case VOTE -> vote(wire.getVote());
+            case QUERY -> new SigningRequest.OfQuery(FromWire.historyQuery(wire.getQuery()));
+            case ANSWER -> new SigningRequest.OfAnswer(FromWire.historyAnswer(wire.getAnswer()));
+            case BODY_NOT_SET -> new SignerCall.Ping();
+        };
+    }
+
+    private static SignerCall open(SignerWire.SignerCall.Open wire) {
+        FromWire.require(
+                wire.getVersion() == VERSION,
+                "the node uses version " + wire.getVersion() + ", the signer version " + VERSION
+                        + ": run the same release of quorate on both");
+        return new SignerCall.Open(new ChainId(Hash.of(wire.getChainId().toByteArray())));
+    }
+
+    private static SignerCall vote(SignerWire.SignerCall.UnsignedVote wire) {
+        return new SigningRequest.OfVote(
+                PublicKey.of(wire.getKey().toByteArray()),
+                FromWire.subject(wire.getSubject()),
+                wire.getHeader().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(BlockHeader.fromBytes(wire.getHeader().toByteArray())));
+    }
+
+    public static SignerReply decodeReply(byte[] bytes) {
+        SignerWire.SignerReply wire = Parsing.parse(bytes, REPLY, SignerWire.SignerReply.parser());
+        return switch (wire.getBodyCase()) {
+            case OPENED ->
+                new SignerReply.Opened(wire.getOpened().getKeysList().stream()
+                        .map(SignerCodec::heldKey)
+                        .toList());
+            case SIGNATURE -> new SignerReply.Signed(FromWire.signature(wire.getSignature()));
+            case REFUSED ->
+                new SignerReply.Refused(
+                        cause(wire.getRefused().getCause()), wire.getRefused().getReason());
+            case BODY_NOT_SET -> new SignerReply.Pong();
+        };
+    }
+
+    private static SignerReply.HeldKey heldKey(SignerWire.SignerReply.Key wire) {
+        return new SignerReply.HeldKey(
+                PublicKey.of(wire.getKey().toByteArray()),
+                FromWire.signature(wire.getProof()),
+                wire.getVotesList().stream().map(FromWire::vote).toList());
+    }
+
+    private static SignerReply.Cause cause(int code) {
+        return Stream.of(SignerReply.Cause.values())
+                .filter(cause -> cause.code() == code)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no cause of refusal " + code));
+    }
+}

@@ -1,0 +1,10 @@
+package io.quorate.protocol.types;
+
+/** What a node sends to its signer. See consensus.md, Signers. */
+public sealed interface SignerCall permits SignerCall.Open, SignerCall.Ping, SigningRequest {
+    /** Asks to be the node that the signer serves, and for the handshake proofs and stored votes of its keys. */
+    record Open(ChainId chain) implements SignerCall {}
+
+    /** Keeps the session open. */
+    record Ping() implements SignerCall {}
+}

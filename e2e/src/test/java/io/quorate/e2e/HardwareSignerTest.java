@@ -108,12 +108,7 @@ class HardwareSignerTest {
                 network.process(network.member(DevelopmentKeys.CHARLIE)).kill();
             }
             awaitVotes();
-            until(
-                    "one node to sign and one to wait",
-                    () -> Stream.of(signing(dave), signing(spare))
-                            .toList()
-                            .containsAll(List.of("SIGNING", "SIGNER_BUSY")));
-            Member voting = signing(dave).equals("SIGNER_BUSY") ? spare : dave;
+            Member voting = awaitVotingNode(dave);
             if (kill % 2 == 0) {
                 processes.get(voting.name()).kill();
                 startNode(voting);
@@ -123,7 +118,7 @@ class HardwareSignerTest {
             }
         }
         awaitVotes();
-        pauseSigner(signing(dave).equals("SIGNER_BUSY") ? spare : dave);
+        pauseSigner(awaitVotingNode(dave));
         awaitVotes();
 
         for (Member member : witnesses) {
@@ -140,7 +135,12 @@ class HardwareSignerTest {
         }
     }
 
-    private void moveToSigner(Member dave) throws Exception {
+    private Member awaitVotingNode(Member dave) throws InterruptedException {
+until("one node to sign and one to wait", () -> List.of(signing(dave), signing(spare)).containsAll(List.of("SIGNING", "SIGNER_BUSY")));
+return signing(dave).equals("SIGNER_BUSY") ? spare : dave;
+}
+
+private void moveToSigner(Member dave) throws Exception {
         succeed(page.get(0));
         // The spare has a node key, and no consensus key.
         Keystore.open(NodeKeys.directory(directory.resolve(spare.name())))

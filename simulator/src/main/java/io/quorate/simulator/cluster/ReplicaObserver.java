@@ -159,7 +159,7 @@ final class ReplicaObserver implements Observer {
                     .checkReportable(
                             node.validator(),
                             block,
-                            node.prerequisites().lackingToReport(block, certificate, node::isOwn));
+                            node.prerequisites().lackingToReport(block, certificate, this::mustBeInJournal));
             world.addToFingerprint(node, block.id().hash().hashCode());
             world.progressCheck()
                     .ifPresent(progressCheck -> progressCheck.finalized(
@@ -175,7 +175,10 @@ final class ReplicaObserver implements Observer {
         world.report(observer -> observer.finalized(world.queue().now(), node.number(), round, block));
     }
 
-    /** Checks that the state after a block has the root that its header names. */
+    /** A signer's vote is durable at the signer, and may have been cast through another node. */
+private boolean mustBeInJournal(Vote vote) { return node.isOwn(vote) && !node.signerLink().isRemote(); }
+
+/** Checks that the state after a block has the root that its header names. */
     void checkRoot(Block block) {
         StateKey key = LedgerQueries.valueKey("mark");
         Hash root = block.header().stateRoot();

@@ -148,11 +148,11 @@ final class SimulatedSigner {
 
     private void check(PublicKey key, Subject subject) {
         Set<Subject> ofRound = handedOut.computeIfAbsent(new Slot(key, subject.round()), slot -> new TreeSet<>());
-        ofRound.add(subject);
+        boolean afterNullify = ofRound.add(subject) && subject.kind() == VoteKind.NOTARIZE && ofRound.contains(Subject.nullify(subject.round()));
         // consensus.md, Evidence: counted here, not by the code under test
         long notarizes =
                 ofRound.stream().filter(one -> one.kind() == VoteKind.NOTARIZE).count();
-        if (notarizes > 1 || ofRound.size() - notarizes > 1) {
+        if (afterNullify || notarizes > 1 || ofRound.size() - notarizes > 1) {
             throw new Violation(Invariant.HONEST_SIGNING, "the signer of node " + validator + " signed " + ofRound);
         }
         if (!journal(key).isDurable(subject)) {

@@ -16,7 +16,8 @@ final class RandomSignerFaults {
         if (!random.happens(1.0 / 6)) {
             return base;
         }
-        long horizon = 60 * base.views();
+        // A validator with a signer begins to vote after about a second.
+long horizon = 1_000 + 60 * base.views();
         List<Fault> faults = new ArrayList<>(base.faults());
         for (int node = 0; node < base.nodes(); node++) {
             if (random.happens(0.3)) {

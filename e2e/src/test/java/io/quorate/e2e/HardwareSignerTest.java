@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,11 +135,13 @@ class HardwareSignerTest {
     }
 
     private Member awaitVotingNode(Member dave) throws InterruptedException {
-until("one node to sign and one to wait", () -> List.of(signing(dave), signing(spare)).containsAll(List.of("SIGNING", "SIGNER_BUSY")));
-return signing(dave).equals("SIGNER_BUSY") ? spare : dave;
-}
+        until(
+                "one node to sign and one to wait",
+                () -> List.of(signing(dave), signing(spare)).containsAll(List.of("SIGNING", "SIGNER_BUSY")));
+        return signing(dave).equals("SIGNER_BUSY") ? spare : dave;
+    }
 
-private void moveToSigner(Member dave) throws Exception {
+    private void moveToSigner(Member dave) throws Exception {
         succeed(page.get(0));
         // The spare has a node key, and no consensus key.
         Keystore.open(NodeKeys.directory(directory.resolve(spare.name())))

@@ -1,11 +1,11 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.util.BitSet;
@@ -124,11 +124,14 @@ final class Connections implements Network {
         boolean old = lostVotes.isOlderThanDisk(vote.subject());
         // A vote of a signer was checked before: its prerequisites with the request, its durability with the answer.
         boolean remote = node.signerLink().isRemote();
-        if (remote && vote.subject().kind() == VoteKind.NOTARIZE && world.checker().hasSent(validator, Subject.nullify(vote.subject().round()))) {
-// Answers may overtake each other. The order of signing was checked at the signer.
-return;
-}
-boolean durable = remote
+        if (remote
+                && vote.subject().kind() == VoteKind.NOTARIZE
+                && world.checker()
+                        .hasSent(validator, Subject.nullify(vote.subject().round()))) {
+            // Answers may overtake each other. The order of signing was checked at the signer.
+            return;
+        }
+        boolean durable = remote
                 || node.journal().isDurable(vote.subject())
                 || (old && votePrerequisites.isDecided(vote.subject().round()));
         world.checker().sent(validator, vote.subject(), durable);

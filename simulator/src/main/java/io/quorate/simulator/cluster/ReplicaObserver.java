@@ -176,9 +176,11 @@ final class ReplicaObserver implements Observer {
     }
 
     /** A signer's vote is durable at the signer, and may have been cast through another node. */
-private boolean mustBeInJournal(Vote vote) { return node.isOwn(vote) && !node.signerLink().isRemote(); }
+    private boolean mustBeInJournal(Vote vote) {
+        return node.isOwn(vote) && !node.signerLink().isRemote();
+    }
 
-/** Checks that the state after a block has the root that its header names. */
+    /** Checks that the state after a block has the root that its header names. */
     void checkRoot(Block block) {
         StateKey key = LedgerQueries.valueKey("mark");
         Hash root = block.header().stateRoot();

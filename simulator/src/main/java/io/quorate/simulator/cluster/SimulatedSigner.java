@@ -148,7 +148,9 @@ final class SimulatedSigner {
 
     private void check(PublicKey key, Subject subject) {
         Set<Subject> ofRound = handedOut.computeIfAbsent(new Slot(key, subject.round()), slot -> new TreeSet<>());
-        boolean afterNullify = ofRound.add(subject) && subject.kind() == VoteKind.NOTARIZE && ofRound.contains(Subject.nullify(subject.round()));
+        boolean afterNullify = ofRound.add(subject)
+                && subject.kind() == VoteKind.NOTARIZE
+                && ofRound.contains(Subject.nullify(subject.round()));
         // consensus.md, Evidence: counted here, not by the code under test
         long notarizes =
                 ofRound.stream().filter(one -> one.kind() == VoteKind.NOTARIZE).count();

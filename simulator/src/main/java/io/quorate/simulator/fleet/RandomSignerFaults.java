@@ -17,7 +17,7 @@ final class RandomSignerFaults {
             return base;
         }
         // A validator with a signer begins to vote after about a second.
-long horizon = 1_000 + 60 * base.views();
+        long horizon = 1_000 + 60 * base.views();
         List<Fault> faults = new ArrayList<>(base.faults());
         for (int node = 0; node < base.nodes(); node++) {
             if (random.happens(0.3)) {

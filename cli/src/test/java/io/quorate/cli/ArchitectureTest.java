@@ -245,7 +245,9 @@ class ArchitectureTest {
                         .or(resideInAnyPackage("io.quorate.protocol.port..", "io.quorate.protocol.types.."))
                         // All nodes must judge evidence with the same code and encode it in the same form.
                         .or(resideInAnyPackage("io.quorate.protocol.ingress.."))
-                        .or(type(StoredForms.class)))
+                        .or(type(StoredForms.class))
+                        // The pages of a snapshot are computed from the tree.
+                        .or(resideInAPackage("io.quorate.protocol.tree..")))
                 .check(CLASSES);
     }
 

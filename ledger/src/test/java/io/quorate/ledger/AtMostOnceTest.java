@@ -1,11 +1,9 @@
 package io.quorate.ledger;
 
-import io.quorate.protocol.port.StateKey;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.Chain;
-import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.staking.Production;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.Space;
@@ -19,6 +17,7 @@ import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -251,7 +250,8 @@ class AtMostOnceTest {
     }
 
     /** The store prunes the index: see its {@code RemovalTest}. */
-private int provenEntries() {
-return (int) chain.entries().keySet().stream().filter(StateKey::isProven).count();
+    private int provenEntries() {
+        return (int)
+                chain.entries().keySet().stream().filter(StateKey::isProven).count();
     }
 }

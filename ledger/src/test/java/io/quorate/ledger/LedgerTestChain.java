@@ -1,6 +1,5 @@
 package io.quorate.ledger;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.Chain;
@@ -39,6 +38,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -266,8 +266,8 @@ final class LedgerTestChain {
         entries.apply(changes);
     }
 
-/** Writes or deletes an entry without a block. */
-void set(StateKey key, Optional<byte[]> value) {
-store(StateChanges.of(entries, Map.of(key, value)));
-}
+    /** Writes or deletes an entry without a block. */
+    void set(StateKey key, Optional<byte[]> value) {
+        store(StateChanges.of(entries, Map.of(key, value)));
+    }
 }

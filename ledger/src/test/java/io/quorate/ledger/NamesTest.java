@@ -312,7 +312,7 @@ class NamesTest {
         // The guest writes while the state has no such member yet.
         StateKey entry = TableKeys.of(Members.MEMBERS, "bob");
         byte[] member = chain.entries().get(entry);
-chain.set(entry, Optional.empty());
+        chain.set(entry, Optional.empty());
         succeed(GUEST, put("bob/a", "guest"), put("bob/b", "guest"));
         chain.set(entry, Optional.of(member));
 

@@ -120,8 +120,9 @@ class PrecedenceTest {
             QuorumProto.Usage used = new TableReader(chain.state()).getOrDefault(QuorumTables.USAGE, BEN.toHex());
             // Only the quota is tested here, so the usage is set rather than spent.
             chain.set(
-                            TableKeys.of(QuorumTables.USAGE, BEN.toHex()),
-                            Optional.of(used.toBuilder().setBytes(LIMITS.bytes()).build().toByteArray()));
+                    TableKeys.of(QuorumTables.USAGE, BEN.toHex()),
+                    Optional.of(
+                            used.toBuilder().setBytes(LIMITS.bytes()).build().toByteArray()));
         }
 
         /** Uses up Ben's limit of open decisions. */

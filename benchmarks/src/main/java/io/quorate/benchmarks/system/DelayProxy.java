@@ -133,8 +133,8 @@ final class DelayProxy implements AutoCloseable {
         threads.shutdownNow();
     }
 
-/** Changes the delay of the bytes that arrive from now on. */
-void setDelay(Duration next) {
-delay = next;
-}
+    /** Changes the delay of the bytes that arrive from now on. */
+    void setDelay(Duration next) {
+        delay = next;
+    }
 }

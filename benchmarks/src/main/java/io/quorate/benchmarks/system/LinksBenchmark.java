@@ -53,9 +53,9 @@ public final class LinksBenchmark implements Callable<Integer> {
                 ClusterPlan.of(build, MeasuredCluster.CHAIN).withLinkDelay(Duration.ofMillis(delayMillis)))) {
             cluster.start();
             // Slow links make too few blocks for Java to compile their code.
-cluster.setLinkDelay(Duration.ZERO);
-cluster.warmUp(warmup);
-cluster.setLinkDelay(Duration.ofMillis(delayMillis));
+            cluster.setLinkDelay(Duration.ZERO);
+            cluster.warmUp(warmup);
+            cluster.setLinkDelay(Duration.ofMillis(delayMillis));
             cluster.awaitProxiedLinks();
             for (int run = 0; run < runs; run++) {
                 Load load = cluster.load(Duration.ofSeconds(1), duration);

@@ -146,11 +146,11 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     /** Changes the delay of the links of a plan that has one. */
-void setLinkDelay(Duration delay) {
-proxies.forEach(proxy -> proxy.setDelay(delay));
-}
+    void setLinkDelay(Duration delay) {
+        proxies.forEach(proxy -> proxy.setDelay(delay));
+    }
 
-/** Two nodes keep one connection. So none bypasses the proxies if these carry one for each pair. */
+    /** Two nodes keep one connection. So none bypasses the proxies if these carry one for each pair. */
     void awaitProxiedLinks() throws IOException, InterruptedException {
         await(
                 0,

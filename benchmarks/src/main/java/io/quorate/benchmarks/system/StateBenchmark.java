@@ -65,7 +65,7 @@ public final class StateBenchmark implements Runnable {
     private static final int FILL_OPERATIONS = 16;
 
     /** Enough keys for Java to compile the code of checkpoints too. Otherwise the small states would pay for that. */
-private static final long WARMUP = 600_000;
+    private static final long WARMUP = 600_000;
 
     private static final int SENDER_KEYS = 50_000;
     private static final Duration BLOCK_TIME = Duration.ofMillis(20);

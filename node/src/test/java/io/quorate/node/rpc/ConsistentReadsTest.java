@@ -244,6 +244,7 @@ class ConsistentReadsTest {
                 .isEqualTo("UNKNOWN");
 
         pass(10);
+        node.prune(2);
         assertThat(List.of(status(executed), status(lost))).containsExactly("EXECUTED", "EXPIRED");
 
         pass(70);

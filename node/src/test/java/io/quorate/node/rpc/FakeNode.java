@@ -1,6 +1,7 @@
 package io.quorate.node.rpc;
 
 import io.quorate.chain.Chain;
+import io.quorate.chain.state.Space;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -37,7 +38,9 @@ import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
+import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.MerkleState;
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
@@ -618,6 +621,19 @@ public final class FakeNode implements NodeService, BlockStore {
     /** Removes the blocks below a height, except genesis. */
     synchronized void prune(long below) {
         oldest = below;
+        // As a real store does, it drops the expired transactions of these blocks from the index.
+        BlockTime last = head().orElseThrow().block().header().time();
+        Map<StateKey, Optional<byte[]>> dropped = new TreeMap<>();
+        state.entries().forEach((key, value) -> {
+            if (Space.KNOWN_TRANSACTION.isOf(key)) {
+                IndexedTransaction entry = IndexedTransaction.fromBytes(value);
+                if (last.isAfter(entry.expiry())
+                        && entry.location().orElseThrow().height().number() < below) {
+                    dropped.put(key, Optional.empty());
+                }
+            }
+        });
+        state.apply(new StateChanges(dropped));
     }
 
     @Override

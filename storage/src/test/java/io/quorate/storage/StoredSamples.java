@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Random well-formed blocks, votes and certificates. They are not valid, since the storage does not verify its data.
@@ -106,10 +107,10 @@ public final class StoredSamples {
     }
 
     public static Block block(Random random, Height height, BlockId parent, Epoch epoch) {
-        return block(random, height, parent, epoch, hash("state"));
+        return block(random, height, parent, epoch, () -> Hash.of(bytes(random, 32)));
     }
 
-    private static Block block(Random random, Height height, BlockId parent, Epoch epoch, Hash root) {
+    private static Block block(Random random, Height height, BlockId parent, Epoch epoch, Supplier<Hash> root) {
         List<Transaction> transactions = new ArrayList<>();
         for (int count = random.nextInt(4); count > 0; count--) {
             transactions.add(transaction(random));
@@ -128,7 +129,7 @@ public final class StoredSamples {
                 Block.bodySize(transactions),
                 hash("transactions"),
                 hash("results"),
-                root,
+                root.get(),
                 set.hash(),
                 set.hash());
         return Block.of(header, transactions);
@@ -203,7 +204,7 @@ public final class StoredSamples {
                     height,
                     parent,
                     epoch,
-                    StateChanges.of(state, changes).over(state).root());
+                    StateChanges.of(state, changes).over(state)::root);
             boolean last = height.number() % BLOCKS_IN_EPOCH == 0;
             if (last && height.number() > 0) {
                 epoch = epoch.next();

@@ -135,7 +135,7 @@ class ScheduledMaintenanceTest {
                     0,
                     hash,
                     hash,
-                    hash,
+                    Hash.ZERO,
                     hash,
                     hash);
             Block block = Block.of(header, List.of());

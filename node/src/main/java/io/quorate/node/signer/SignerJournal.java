@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /** The open journal of one key of a signer. Its directory is locked. Every failure to open is an {@link OperatorException}. */
 public record SignerJournal(BasePath base, FileSigningJournal file, KeyHistory history) implements AutoCloseable {
-    /** Smaller than a node's, since it holds no blocks. */
-    private static final JournalLimits LIMITS = new JournalLimits(4L << 20, 1L << 20);
+    /** All votes lie within the initial length, so a truncation that loses one is noticed. A signer cannot ask peers for it. */
+    private static final JournalLimits LIMITS = new JournalLimits(2L << 20, 4L << 20);
 
     /** Begins a journal, where there is none. */
     static void create(Path directory, ChainId chain, Round floor) {

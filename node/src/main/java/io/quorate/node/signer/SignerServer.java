@@ -1,7 +1,6 @@
 package io.quorate.node.signer;
 
 import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
@@ -28,9 +27,12 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +54,10 @@ public final class SignerServer implements AutoCloseable {
     /** A node pings each second. After this silence, a spare can take over. */
     private static final int IDLE_SECONDS = 5;
 
-    /** Maximum number of connections that are not served. The oldest is closed. */
+    /** A call that blocks for this long ends the signer, so that its supervisor can start it again. */
+    private static final int CALL_TIMEOUT_SECONDS = 30;
+
+    /** Maximum number of connections that are not served. See {@link #evict}. */
     private static final int MAX_WAITING = 16;
 
     /** Enough for the first call, to which an unknown node gets its refusal. */
@@ -157,7 +162,7 @@ public final class SignerServer implements AutoCloseable {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         if (waiting.size() == MAX_WAITING) {
-                            waiting.removeFirst().close();
+                            evict();
                         }
                         NodeConnection connection = new NodeConnection(channel);
                         waiting.addLast(connection);
@@ -179,6 +184,18 @@ public final class SignerServer implements AutoCloseable {
                 "listening on {}; /metrics and /health on port {}",
                 Multiaddr.of(address.getAddress(), port).withPeer(identity.peerId()),
                 httpPort());
+    }
+
+    /** Closes the oldest waiting connection of the host that has the most; that of a pinned node only if all are. */
+    private void evict() {
+        List<InetAddress> hosts =
+                waiting.stream().map(connection -> connection.host).toList();
+        NodeConnection evicted = Collections.min(
+                waiting,
+                Comparator.comparing(NodeConnection::isPinned)
+                        .thenComparingInt(connection -> -Collections.frequency(hosts, connection.host)));
+        waiting.remove(evicted);
+        evicted.close();
     }
 
     int port() {
@@ -210,13 +227,19 @@ public final class SignerServer implements AutoCloseable {
     }
 
     private final class NodeConnection extends SignerChannel {
+        private final InetAddress host;
         private Optional<SigningService.Client> client = Optional.empty();
         private boolean hasCalled;
         private boolean reachedService;
         private boolean served;
 
-        NodeConnection(Channel channel) {
+        NodeConnection(SocketChannel channel) {
             super(channel);
+            this.host = channel.remoteAddress().getAddress();
+        }
+
+        boolean isPinned() {
+            return client.filter(caller -> nodes.contains(caller.node())).isPresent();
         }
 
         @Override
@@ -235,7 +258,7 @@ public final class SignerServer implements AutoCloseable {
             }
             hasCalled = true;
             queuedBytes += bytes;
-            if (nodes.contains(caller.node())) {
+            if (isPinned()) {
                 reachedService = true;
                 worker.execute(() -> work(caller, message, bytes));
             } else {
@@ -251,7 +274,14 @@ public final class SignerServer implements AutoCloseable {
         private void work(SigningService.Client caller, byte[] message, int bytes) {
             try {
                 if (!failure.isDone()) {
+                    var timeout = loop.schedule(
+                            () -> failure.complete(
+                                    OperatorException.failure("the token or the disk has not answered for "
+                                            + CALL_TIMEOUT_SECONDS + " s: check both, and restart the signer")),
+                            CALL_TIMEOUT_SECONDS,
+                            TimeUnit.SECONDS);
                     SignerReply reply = decide(caller, message);
+                    timeout.cancel(false);
                     loop.execute(() -> reply(reply, bytes));
                 }
             } catch (RuntimeException | Error e) {

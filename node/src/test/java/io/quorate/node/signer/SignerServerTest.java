@@ -13,12 +13,14 @@ import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
 import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.net.InetAddress;
@@ -27,8 +29,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -169,6 +174,27 @@ class SignerServerTest {
                         "signer_refusals_total{cause=\"conflict\"} 1",
                         "signer_signing_seconds_count 1",
                         "signer_serving 1");
+    }
+
+    @Test
+    void aJournalThatLostVotesByTruncationIsRefused() throws Exception {
+        start();
+        server.close();
+        Path file;
+        try (SignerJournal journal = home.journal("first", CHAIN)) {
+            file = journal.base().journal().resolve("current");
+            Vote vote = new Vote(NULLIFY, new ValidatorIndex(0), NODE.sign(new byte[1]));
+            while (!journal.file().isFull()) {
+                Collections.nCopies(1_000, new SigningJournal.Entry.Signed(vote))
+                        .forEach(journal.file()::append);
+                journal.file().sync();
+            }
+        }
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(3 << 19);
+        }
+
+        assertThatThrownBy(() -> listen(0)).hasMessageContaining("is damaged");
     }
 
     @Test

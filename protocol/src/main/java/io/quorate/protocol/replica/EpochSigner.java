@@ -28,6 +28,9 @@ final class EpochSigner implements Function<ValidatorSet, Optional<PublicKey>> {
     /** A request is repeated each second: it may have been lost, or refused for a reason that ends. */
     private static final int RETRY_TICKS = 4;
 
+    /** A history answer is given up after this many retries, since it keeps out newer ones for its validator. */
+    private static final int MAX_ANSWER_RETRIES = 10;
+
     /** Maximum number of peers that wait for one history message. Further ones get the next. */
     private static final int MAX_USES = 128;
 
@@ -44,6 +47,7 @@ final class EpochSigner implements Function<ValidatorSet, Optional<PublicKey>> {
     private static final class Pending {
         private final List<Consumer<Signature>> uses = new ArrayList<>();
         private int ticks;
+        private int retries;
     }
 
     EpochSigner(ChainId chain, VotingKeys keys, Outbox outbox) {
@@ -127,9 +131,13 @@ final class EpochSigner implements Function<ValidatorSet, Optional<PublicKey>> {
     /** Repeats the requests that are due, and gives up those of them that are expired votes. */
     void onTick(Predicate<Subject> expired) {
         pending.entrySet().removeIf(entry -> entry.getValue().ticks >= RETRY_TICKS && isVote(entry.getKey(), expired));
+        pending.entrySet()
+                .removeIf(entry -> entry.getKey() instanceof SigningRequest.OfAnswer
+                        && entry.getValue().retries >= MAX_ANSWER_RETRIES);
         pending.forEach((request, waiting) -> {
             if (waiting.ticks >= RETRY_TICKS) {
                 waiting.ticks = 0;
+                waiting.retries++;
                 send(request);
             }
             waiting.ticks++;

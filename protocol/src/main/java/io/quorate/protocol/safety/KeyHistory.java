@@ -115,13 +115,18 @@ public final class KeyHistory {
      * conflicting vote.
      *
      * @return the closed epochs from that one on
-     * @throws IllegalArgumentException if it is unknown in which of those epochs the key has signed
+     * @throws IllegalArgumentException if it is unknown in which of those epochs the key has signed, or it would gain none
      */
     public List<Epoch> lowerFloor(Epoch epoch) {
         Epoch unknownUpTo = closed.isEmpty() ? floor().epoch() : closed.first();
         if (!epoch.isAfter(unknownUpTo)) {
             throw new IllegalArgumentException("it is unknown what this key signed up to epoch " + unknownUpTo
                     + ": name a later epoch, or rotate to a new key");
+        }
+        Round highest = votes().stream().map(vote -> vote.subject().round()).reduce(floor(), (earlier, later) -> later);
+        if (highest.epoch().equals(epoch)) {
+            throw new IllegalArgumentException("this key has signed nothing after epoch " + epoch
+                    + ", so lowering the floor would only silence it for the rest of that epoch");
         }
         closed.add(floor().epoch());
         votes().forEach(vote -> closed.add(vote.subject().round().epoch()));

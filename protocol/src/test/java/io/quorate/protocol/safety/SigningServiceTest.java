@@ -9,8 +9,11 @@ import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.HistoryAnswer;
+import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
@@ -160,6 +163,30 @@ class SigningServiceTest {
         restart();
         assertThat(journal.size()).isEqualTo(1 + KeyHistory.MAX_CLOSED_EPOCHS + SignerReply.MAX_VOTES);
         assertThatThrownBy(() -> history.lowerFloor(new Epoch(5))).hasMessageContaining("rotate to a new key");
+    }
+
+    @Test
+    void theFloorIsNotLoweredIfThatOnlyClosesTheCurrentEpoch() {
+        ask(VoteKind.FINALIZE, 5, 1);
+
+        assertThatThrownBy(() -> history.lowerFloor(new Epoch(5))).hasMessageContaining("would only silence it");
+    }
+
+    @Test
+    void aHistoryAnswerThatTheTokenCannotSignIsRefusedWithoutStoppingTheSigner() {
+        Signer failing = Signer.of(key.publicKey(), message -> {
+            if (message.length > 140) {
+                throw new IllegalStateException("CKR_DATA_LEN_RANGE");
+            }
+            return samples.signature();
+        });
+        service = new SigningService(chain, List.of(new SigningService.GuardedKey(failing, history)));
+        service.reply(NODE, new SignerCall.Open(chain));
+        HistoryQuery query = new HistoryQuery(key.publicKey(), new BlockTime(1), 1, Round.GENESIS);
+        HistoryAnswer answer = new HistoryAnswer(query, key.publicKey(), Round.GENESIS, true, List.of(proposal.vote()));
+
+        assertThat(outcome(NODE, new SigningRequest.OfAnswer(answer))).isEqualTo("INVALID_REQUEST");
+        assertThat(ask(VoteKind.NULLIFY, 1, 1)).isEqualTo("OK");
     }
 
     @Test

@@ -132,6 +132,22 @@
             </configuration>
           </execution>
           <execution>
+            <id>pkcs11</id>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <phase>pre-integration-test</phase>
+            <configuration>
+              <descriptors>
+                <descriptor>src/assembly/pkcs11.xml</descriptor>
+              </descriptors>
+              <outputDirectory>${project.build.directory}/distribution</outputDirectory>
+              <finalName>ipkcs11wrapper-${ipkcs11wrapper.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+            </configuration>
+          </execution>
+          <execution>
             <!-- After packaging, so that scripts/quorate, which only packages, does not wait for it. -->
             <id>distribution</id>
             <goals>

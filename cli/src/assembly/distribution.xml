@@ -23,6 +23,7 @@
       <outputDirectory>lib</outputDirectory>
       <excludes>
         <exclude>rocksdbjni-*.jar</exclude>
+        <exclude>ipkcs11wrapper-*.jar</exclude>
       </excludes>
     </fileSet>
     <fileSet>

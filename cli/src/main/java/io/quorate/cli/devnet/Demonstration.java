@@ -67,7 +67,11 @@ final class Demonstration {
         ObjectNode parameters = Json.object().put("instanceId", instance(index));
         long start = System.nanoTime();
         var result = call(at(index), "system.register", parameters, Registered.class);
-        printStep(index, "registers " + instance(index), "in block " + result.height(), start);
+        printStep(
+                index,
+                "registers " + instance(index),
+                result.height().map(height -> "in block " + height).orElse("registered before"),
+                start);
     }
 
     private ObjectNode ballot(int index, String value) {

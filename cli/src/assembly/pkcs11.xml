@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The PKCS #11 wrapper for the distribution, with the native code of the supported platforms only. -->
+<!-- The PKCS #11 wrapper for the distribution, with the native code for Linux only. Without the 32-bit libraries its loader fails on amd64 too. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>pkcs11</id>
   <formats>
@@ -16,8 +16,6 @@
         <excludes>
           <exclude>natives/windows/**</exclude>
           <exclude>natives/unix/macosx_universal/**</exclude>
-          <exclude>natives/unix/linux-arm/**</exclude>
-          <exclude>natives/unix/linux-x86/**</exclude>
         </excludes>
       </unpackOptions>
     </dependencySet>

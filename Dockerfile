@@ -11,7 +11,7 @@
 #
 # The RPC listens on the container's own loopback address unless --rpc-external is given. That needs --rpc-tls-cert, or
 # --rpc-behind-proxy as here: then the port speaks plain HTTP, so publish it on loopback only. Callers send a token, such
-# as the one in rpc-token of the base path: see docs/rpc-access.md.
+# as the one in rpc-token of the base path: see docs/operate/rpc-access.md.
 
 FROM debian:bookworm-slim AS build
 # The packages' alternatives link manual pages into this directory, which the slim image lacks.

@@ -125,7 +125,7 @@ class CitationTest {
 
     private Map<String, List<String>> headings(String level) {
         Map<String, List<String>> byPage = new TreeMap<>();
-        try (Stream<Path> files = Files.list(root.resolve("docs"))) {
+        try (Stream<Path> files = Files.walk(root.resolve("docs"))) {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".md")).toList()) {
                 byPage.put(file.getFileName().toString(), headingsOf(file, level));
@@ -148,7 +148,7 @@ class CitationTest {
     private List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>();
         try (Stream<Path> top = Files.list(root);
-                Stream<Path> docs = Files.list(root.resolve("docs"))) {
+                Stream<Path> docs = Files.walk(root.resolve("docs"))) {
             Stream.concat(top, docs)
                     .filter(path -> path.toString().endsWith(".md"))
                     .forEach(pages::add);
@@ -176,11 +176,11 @@ class CitationTest {
 
     private static Path root() {
         Path at = Path.of("").toAbsolutePath();
-        while (at != null && !Files.exists(at.resolve("docs/consensus.md"))) {
+        while (at != null && !Files.exists(at.resolve("docs/spec/consensus.md"))) {
             at = at.getParent();
         }
         if (at == null) {
-            throw new AssertionError("docs/consensus.md is in no directory above the working directory");
+            throw new AssertionError("docs/spec/consensus.md is in no directory above the working directory");
         }
         return at;
     }

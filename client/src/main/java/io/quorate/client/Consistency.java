@@ -2,7 +2,7 @@ package io.quorate.client;
 
 import java.util.Locale;
 
-/** How recent the state of a read must be. docs/consistency.md states the guarantees. */
+/** How recent the state of a read must be. docs/concepts/consistency.md states the guarantees. */
 public enum Consistency {
     /**
      * Reflects all earlier writes and reads of this client. A node that knows it is stale rejects the read. The

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  *
  * <p>A read reflects all earlier writes and reads of this connection, on any node. With several nodes, a call fails
  * over to the next if one is unreachable, stale or overloaded, unless this could apply a change twice. One timeout
- * covers all attempts. See docs/consistency.md.
+ * covers all attempts. See docs/concepts/consistency.md.
  */
 public final class RpcConnection {
     /** Maximum length of a response, in bytes: the longest receipt in JSON, with its envelope. */

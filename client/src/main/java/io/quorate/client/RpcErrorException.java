@@ -30,7 +30,7 @@ public final class RpcErrorException extends Exception {
         this.data = data;
     }
 
-    /** The error code. docs/ledger.md lists them. */
+    /** The error code. docs/spec/ledger.md lists them. */
     public int code() {
         return code;
     }

@@ -7,7 +7,7 @@
  *   GenesisFormat, TransactionBuilder -> QuorateClient: submit, await, receipt -> OfflineVerifier -> Statement
  * </pre>
  *
- * <p>See docs/client.md. May depend on crypto, protocol, ledger, Jackson and the platform's HTTP client.
+ * <p>See docs/build/client.md. May depend on crypto, protocol, ledger, Jackson and the platform's HTTP client.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.client;

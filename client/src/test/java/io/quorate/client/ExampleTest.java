@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 
 /**
- * Checks that the example in the Javadoc is part of a tested program, and that docs/client.md names the right
+ * Checks that the example in the Javadoc is part of a tested program, and that docs/build/client.md names the right
  * dependency.
  */
 class ExampleTest {
-    /** The example program of docs/client.md. A test of the node module runs it against a network. */
+    /** The example program of docs/build/client.md. A test of the node module runs it against a network. */
     private static final Path PROGRAM = Path.of("..", "e2e/src/test/java/io/quorate/e2e/VoteAndVerify.java");
 
     private static final Path DOCUMENTED = Path.of("src/main/java/io/quorate/client/QuorateClient.java");
@@ -50,7 +50,7 @@ class ExampleTest {
         // The first artifactId is the parent's.
         String name = pom.getElementsByTagName("artifactId").item(1).getTextContent();
 
-        assertThat(Files.readString(Path.of("..", "docs", "client.md")))
+        assertThat(Files.readString(Path.of("..", "docs", "build/client.md")))
                 .contains("""
                         <dependency>
                           <groupId>%s</groupId>

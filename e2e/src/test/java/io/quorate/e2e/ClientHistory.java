@@ -33,7 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** Records what clients write and read, and checks it against docs/consistency.md. Thread-safe. */
+/** Records what clients write and read, and checks it against docs/concepts/consistency.md. Thread-safe. */
 final class ClientHistory {
     private final ChainId chain;
     private final List<Write> writes = new CopyOnWriteArrayList<>();

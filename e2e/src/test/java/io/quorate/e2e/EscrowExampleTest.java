@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar of examples/escrow on four validators, with the commands of docs/modules.md. */
+/** The jar of examples/escrow on four validators, with the commands of docs/build/modules.md. */
 class EscrowExampleTest {
     private static final Path JAR =
             Path.of("target/examples/escrow/target/escrow.jar").toAbsolutePath();
@@ -182,7 +182,7 @@ class EscrowExampleTest {
 
     /** The tutorial's block with this command, sent to alice. */
     private String documented(String command) throws IOException {
-        String block = Document.of("modules.md").blocks("sh").stream()
+        String block = Document.of("build/modules.md").blocks("sh").stream()
                 .filter(each -> each.contains(command))
                 .findFirst()
                 .orElseThrow();

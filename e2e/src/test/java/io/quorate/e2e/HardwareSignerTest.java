@@ -60,7 +60,7 @@ class HardwareSignerTest {
         network = new TestNetwork(
                 directory, "local4", DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE, DAVE);
         shell = Shell.in(directory);
-        page = Document.of("signer.md").blocks("sh").stream()
+        page = Document.of("operate/signer.md").blocks("sh").stream()
                 .map(block -> block.strip()
                         .replace("ACCOUNT", DAVE.account().publicKey().toHex())
                         .replace("OLDKEY", DAVE.validator().publicKey().toHex()))

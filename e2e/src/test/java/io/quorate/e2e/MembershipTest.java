@@ -70,7 +70,7 @@ class MembershipTest {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void fourValidatorsBecomeSevenAndFourAgainUnderLoad() throws Exception {
-        blocks.addAll(Document.of("membership.md").blocks("sh"));
+        blocks.addAll(Document.of("operate/membership.md").blocks("sh"));
         Path net = directory.resolve("net");
         succeed("testnet", "--validators", "4", "--epoch-duration", "5s", "--output", net.toString());
         for (int number = 1; number <= 4; number++) {
@@ -122,7 +122,7 @@ class MembershipTest {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void allValidatorsMoveToAnotherSchemeUnderLoad() throws Exception {
-        blocks.addAll(Document.of("membership.md").blocks("sh"));
+        blocks.addAll(Document.of("operate/membership.md").blocks("sh"));
         Path net = directory.resolve("net");
         succeed(
                 "testnet",

@@ -227,7 +227,7 @@ class ReceiptsTest {
     @Execution(ExecutionMode.CONCURRENT)
     void theExampleInClientMdRuns(@TempDir Path directory) throws Exception {
         Path source = Path.of("src", "test", "java", "io", "quorate", "e2e", "VoteAndVerify.java");
-        String shown = Document.of("client.md").blocks("java").get(0);
+        String shown = Document.of("build/client.md").blocks("java").get(0);
         assertThat("package io.quorate.e2e;\n\n" + shown).isEqualTo(Files.readString(source));
         Path genesis = Files.write(directory.resolve("genesis.json"), Chains.bytes("local"));
 
@@ -251,14 +251,14 @@ class ReceiptsTest {
         Programs.require("jq", "apt-get install jq");
         Shell shell = Shell.in(directory);
         String address = SharedNodes.dev().client().url().toString().replaceFirst("/$", "");
-        for (String page : List.of("verifying.md", "client.md")) {
+        for (String page : List.of("build/verifying.md", "build/client.md")) {
             List<String> blocks = new ArrayList<>(Document.of(page).blocks("sh"));
             blocks.set(0, Document.waiting(blocks.get(0)));
 
             Programs.Ran ran = shell.run("set -x\nNODE=" + address + "\n" + String.join("\n", blocks));
 
             assertThat(ran.status()).as("%s: %s", page, ran).isZero();
-            assertThat(ran.out()).contains(page.equals("client.md") ? "registered sensor-2" : "REFUSED at check proof");
+            assertThat(ran.out()).contains(page.equals("build/client.md") ? "registered sensor-2" : "REFUSED at check proof");
         }
     }
 }

@@ -31,7 +31,7 @@ class RecoveryTest {
             Pattern.compile("(validator|status|diagnose|kv|register|vote|open|commit|reveal|receipt)\\b.*");
 
     private static final List<String> PAGES =
-            List.of("recovery.md", "lost-disk.md", "lost-key.md", "lost-machines.md", "chain-restart.md");
+            List.of("operate/recovery.md", "operate/lost-disk.md", "operate/lost-key.md", "operate/lost-machines.md", "operate/chain-restart.md");
 
     /** The blocks of the pages, in order. */
     private enum Step {
@@ -115,7 +115,7 @@ class RecoveryTest {
         Await.until(
                 "the wrong key to be noticed",
                 all::toString,
-                () -> four.run(diagnose).out().contains("docs/lost-key.md"));
+                () -> four.run(diagnose).out().contains("docs/operate/lost-key.md"));
         List<String> before = consensusKeys(four);
         four.followAsOwner(Step.REPLACE_KEY, one);
         Await.until(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the commands in docs/voting.md, and other uses of voting on the command line. */
+/** Tests the commands in docs/build/voting.md, and other uses of voting on the command line. */
 @TestInstance(Lifecycle.PER_CLASS)
 class VotingOverRpcTest {
     private String url = "";
@@ -77,7 +77,7 @@ class VotingOverRpcTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void theCommandsInVotingMdWork() throws Exception {
-        Document page = Document.of("voting.md");
+        Document page = Document.of("build/voting.md");
         List<String> blocks = page.blocks("sh");
         assertThat(blocks).hasSize(14);
         List<String> refused = page.blocks("sh refused");

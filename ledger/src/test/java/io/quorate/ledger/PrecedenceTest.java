@@ -336,7 +336,7 @@ class PrecedenceTest {
     @Test
     void theOrderMatchesTheDocumentation() throws IOException {
         Pattern line = Pattern.compile("[0-9]+\\. `([A-Z_]+)`.*");
-        List<String> documented = Files.readAllLines(Path.of("../docs/ledger.md")).stream()
+        List<String> documented = Files.readAllLines(Path.of("../docs/spec/ledger.md")).stream()
                 .map(line::matcher)
                 .filter(Matcher::matches)
                 .map(found -> found.group(1))

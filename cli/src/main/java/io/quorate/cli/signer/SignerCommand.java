@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
         header = "Keep consensus keys on another host, in a PKCS #11 token or a keystore.",
         synopsisSubcommandLabel = "COMMAND",
         description =
-                "%nRun these commands on the signer's host. Its node needs --signer ADDRESS: see docs/signer.md.%n",
+                "%nRun these commands on the signer's host. Its node needs --signer ADDRESS: see docs/operate/signer.md.%n",
         footer = {
             "",
             "Examples:",

@@ -55,7 +55,7 @@ final class SimulatedModules {
                     .println("Random calls of the modules: " + outcomes
                             + (outcomes.containsKey(ModuleSetup.OK)
                                     ? ""
-                                    : ". None succeeded: write a workload with the test kit (docs/modules.md)"));
+                                    : ". None succeeded: write a workload with the test kit (docs/build/modules.md)"));
         }
         firstException.ifPresent(terminal.err()::println);
         return firstException.isEmpty();

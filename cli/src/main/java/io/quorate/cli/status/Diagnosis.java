@@ -144,7 +144,7 @@ record Diagnosis(Health health, Validators set) {
         }
         if (!health.wrongKey().isEmpty()) {
             steps.add("run quorate diagnose against " + names(health.wrongKey())
-                    + " (--rpc); if its key is lost, see docs/lost-key.md");
+                    + " (--rpc); if its key is lost, see docs/operate/lost-key.md");
         }
         String missing = missing();
         boolean isExplained = !steps.isEmpty() && missing.isEmpty() && !hasQuorum();
@@ -186,7 +186,7 @@ record Diagnosis(Health health, Validators set) {
             case SIGNER_ABSENT -> "start the signer, or check --signer and the network to it";
             case SIGNER_SLOW -> "check the signer's disk and token, and the network to it";
             case SIGNER_BUSY -> "unless this node is a spare, stop the node that the signer serves";
-            default -> "look up the refusal in docs/signer.md";
+            default -> "look up the refusal in docs/operate/signer.md";
         };
         return step + "; this node then signs again by itself";
     }
@@ -213,7 +213,7 @@ record Diagnosis(Health health, Validators set) {
         if (!hasQuorum()) {
             return "start " + missing + ", or fix the network between them and this node: "
                     + (health.quorumPower().units() - health.connectedPower().units())
-                    + " more voting power is needed for a quorum; if machines are lost, see docs/recovery.md";
+                    + " more voting power is needed for a quorum; if machines are lost, see docs/operate/recovery.md";
         }
         if (hasJustStarted()) {
             return "retry in a few seconds";

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
         header = "Restart a chain that has permanently lost its quorum.",
         synopsisSubcommandLabel = "COMMAND",
         description = "%nCreates a new chain with a different validator set from the last final state of the"
-                + " old one. This is a last resort: read docs/chain-restart.md first.%n",
+                + " old one. This is a last resort: read docs/operate/chain-restart.md first.%n",
         footer = {"", "Examples:", RestartCommand.PLAN, RestartCommand.APPLY})
 public record RestartCommand(Terminal terminal) {
     static final String PLAN =

@@ -127,7 +127,7 @@ class DiagnosisTest {
 
         assertThat(diagnosis().finalizes()).isFalse();
         assertThat(diagnosis().lines().get(0)).contains("lacks the key");
-        assertThat(diagnosis().advice()).contains("docs/lost-key.md").doesNotContain("start bob");
+        assertThat(diagnosis().advice()).contains("docs/operate/lost-key.md").doesNotContain("start bob");
 
         health.put("finalizing", false).putArray("wrongKey").addObject().put("name", "bob");
         lose("charlie", 100);
@@ -139,7 +139,7 @@ class DiagnosisTest {
         "SIGNER_ABSENT,start the signer",
         "SIGNER_SLOW,disk and token",
         "SIGNER_BUSY,is a spare",
-        "SIGNER_REFUSES,docs/signer.md"
+        "SIGNER_REFUSES,docs/operate/signer.md"
     })
     void aProblemOfTheSignerIsShownWithItsRemedy(String state, String remedy) {
         health.put("healthy", false).put("signing", state).put("reason", "the detail");
@@ -224,7 +224,7 @@ class DiagnosisTest {
                         "missing     bob, charlie")
                 .endsWith(
                         "action      start bob, charlie, or fix the network between them and this node: 100 more voting power is"
-                                + " needed for a quorum; if machines are lost, see docs/recovery.md");
+                                + " needed for a quorum; if machines are lost, see docs/operate/recovery.md");
     }
 
     @Test

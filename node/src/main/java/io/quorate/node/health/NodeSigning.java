@@ -22,7 +22,7 @@ public enum NodeSigning {
     /** The remedy for {@link #WRONG_KEY}. */
     public static final String WRONG_KEY_ADVICE =
             "copy the keystore to a safe place, then restore it from a backup made after"
-                    + " the last key rotation; without one, have the owner replace the key: see docs/lost-key.md";
+                    + " the last key rotation; without one, have the owner replace the key: see docs/operate/lost-key.md";
 
     private final String text;
 

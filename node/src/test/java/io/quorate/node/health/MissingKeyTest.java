@@ -52,7 +52,7 @@ class MissingKeyTest {
             assertThat(eve.check().missingKey())
                     .contains(DevelopmentKeys.ALICE.validator().publicKey());
             assertThat(log.lines())
-                    .filteredOn(line -> line.contains("docs/lost-key.md"))
+                    .filteredOn(line -> line.contains("docs/operate/lost-key.md"))
                     .hasSize(1);
         }
         eve.registered = HealthFixture.key("ferdie");

@@ -151,7 +151,7 @@ final class Finalizer {
                 throw new IllegalStateException(
                         "this node's result of block " + block.height() + " differs from the certified one ("
                                 + (result instanceof BlockTree.Result.Invalid invalid ? invalid.reason() : result)
-                                + "): a module is not deterministic, or this node's software or state is faulty; see docs/modules.md");
+                                + "): a module is not deterministic, or this node's software or state is faulty; see docs/build/modules.md");
             }
             Execution execution = valid.execution();
             next = epoch.isLast(block.header()) ? Optional.of(start(block, execution)) : Optional.empty();

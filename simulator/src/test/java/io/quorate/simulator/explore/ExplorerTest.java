@@ -120,7 +120,7 @@ class ExplorerTest {
                 .isTrue();
     }
 
-    /** docs/consensus.md, What remains possible. */
+    /** docs/spec/consensus.md, What remains possible. */
     @Test
     void aVoteThatNobodyTellsOfMayBeContradicted() {
         ExplorerBounds untold = ExplorerBounds.views(1).byzantine(2, 1).crash(DISK_LOST_UNTOLD);

@@ -28,7 +28,7 @@ class LostJournalTest {
         assertThat(found.getOrDefault(Outcome.CONTRADICTED_TOLD, List.of())).isEmpty();
     }
 
-    /** See docs/consensus.md, What remains possible. The cases are searched, since they depend on the order of leaders. */
+    /** See docs/spec/consensus.md, What remains possible. The cases are searched, since they depend on the order of leaders. */
     @Test
     void itMayContradictAVoteThatOnlyOthersGot() {
         assertThat(occurs(Outcome.CONTRADICTED_LATE, choice -> choice.hearers() == 1 << choice.late()))

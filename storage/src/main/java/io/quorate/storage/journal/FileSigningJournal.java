@@ -106,7 +106,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
         JournalFiles files = files(base, chain, true);
         if (!files.directory().exists(JournalFiles.CURRENT)) {
             throw new StorageException("the signing journal " + files.describe()
-                    + " is missing, so what this validator signed is unknown: see docs/lost-disk.md");
+                    + " is missing, so what this validator signed is unknown: see docs/operate/lost-disk.md");
         }
         files.check(reader);
     }

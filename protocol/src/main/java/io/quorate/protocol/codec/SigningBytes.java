@@ -1,5 +1,6 @@
 package io.quorate.protocol.codec;
 
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.HistoryAnswer;
@@ -52,9 +53,13 @@ public final class SigningBytes {
         return tagged(QUERY_DOMAIN, chain, ToWire.historyQuery(query).toByteArray());
     }
 
-    /** The bytes to sign for a history response: tag, chain id 32, the encoded response without its signature. */
+    /**
+ * The bytes to sign for a history response: tag, chain id 32, the hash of the encoded response without its signature.
+ * Hardware tokens limit the length of a message.
+ */
     public static byte[] of(ChainId chain, HistoryAnswer answer) {
-        return tagged(ANSWER_DOMAIN, chain, ToWire.historyAnswer(answer).build().toByteArray());
+        Hash digest = Sha256.hash(ToWire.historyAnswer(answer).build().toByteArray());
+return tagged(ANSWER_DOMAIN, chain, digest.toBytes());
     }
 
     private static byte[] tagged(byte[] tag, ChainId chain, byte[] body) {

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * The decisions of a signer, in the daemon and in the simulator: whom it serves, and what it signs. It trusts nothing that
  * a node says. See consensus.md, Signers.
  *
- * <p>An exception of a journal or a key is fatal, except for a history answer. Not thread-safe.
+ * <p>An exception of a journal or a key is fatal. Not thread-safe.
  */
 public final class SigningService {
     private final ChainId chain;
@@ -91,14 +91,7 @@ public final class SigningService {
             return invalid("the signer does not hold key " + request.key().brief());
         }
         Supplier<Signature> signing = () -> key.signer().sign(SigningBytes.of(chain, request));
-        if (request instanceof SigningRequest.OfAnswer) {
-            try {
-                return new SignerReply.Signed(signing.get());
-            } catch (RuntimeException e) {
-                // Tokens limit the length of a message, and a peer's query must not stop the signer.
-                return invalid("cannot sign a history answer, which may be too long for the token: " + e.getMessage());
-            }
-        }
+        
         if (!(request instanceof SigningRequest.OfVote vote)) {
             return new SignerReply.Signed(signing.get());
         }

@@ -173,7 +173,7 @@ class SigningServiceTest {
     }
 
     @Test
-    void aHistoryAnswerThatTheTokenCannotSignIsRefusedWithoutStoppingTheSigner() {
+    void aTokenThatSignsOnlyShortMessagesSignsALongHistoryAnswer() {
         Signer failing = Signer.of(key.publicKey(), message -> {
             if (message.length > 140) {
                 throw new IllegalStateException("CKR_DATA_LEN_RANGE");
@@ -185,8 +185,7 @@ class SigningServiceTest {
         HistoryQuery query = new HistoryQuery(key.publicKey(), new BlockTime(1), 1, Round.GENESIS);
         HistoryAnswer answer = new HistoryAnswer(query, key.publicKey(), Round.GENESIS, true, List.of(proposal.vote()));
 
-        assertThat(outcome(NODE, new SigningRequest.OfAnswer(answer))).isEqualTo("INVALID_REQUEST");
-        assertThat(ask(VoteKind.NULLIFY, 1, 1)).isEqualTo("OK");
+        assertThat(outcome(NODE, new SigningRequest.OfAnswer(answer))).isEqualTo("OK");
     }
 
     @Test

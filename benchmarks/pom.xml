@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
   </parent>
   <artifactId>benchmarks</artifactId>
   <description>What things cost</description>
@@ -51,6 +51,7 @@
     </dependency>
   </dependencies>
   <build>
+    <finalName>benchmarks</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.api.text.Nearest;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.terminal.SystemText;
@@ -198,8 +199,7 @@ public final class Main {
         Terminal terminal = context.terminal();
         String first = words.get(0);
         if (first.equals("-V") || first.equals("--version")) {
-            String version = Main.class.getPackage().getImplementationVersion();
-            terminal.print("quorate " + (version == null ? "development" : version));
+            terminal.print("quorate " + BuildInfo.CURRENT);
             return 0;
         }
         Optional<Command> about = words.size() > 1 ? Command.byId(words.get(1)) : Optional.empty();

@@ -147,7 +147,8 @@ class LauncherTest {
 
     @Test
     void theSourcesAreBuiltIfTheJarIsMissingOrOutdated() throws Exception {
-        Path source = sources("mkdir -p cli/target/lib && touch cli/target/cli-1.jar && echo \"$@\"");
+        Path source = sources("mkdir -p cli/target/lib && touch cli/target/cli-1.jar && echo \"$@\""
+                + " && echo '[INFO] Building node 1   [2/3]'");
 
         Programs.Ran first = launchFromSources("status");
         Programs.Ran again = launchFromSources("status");
@@ -155,12 +156,19 @@ class LauncherTest {
         Programs.Ran edited = launchFromSources("status");
 
         assertThat(List.of(first, edited)).allSatisfy(ran -> {
-            assertThat(ran.err()).contains("quorate: building");
+            assertThat(ran.err()).contains("quorate: building", "compiling node [2/3]");
             assertThat(ran.out()).endsWith("io.quorate.cli.Main status\n");
         });
         assertThat(Files.readString(home.resolve("tree/target/quorate-build.log")))
-                .contains("-DskipTests package");
+                .contains("-Dquick package");
         assertThat(again.err()).isEmpty();
+    }
+
+    @Test
+    void aReleaseThatWasUnpackedOverAnotherIsRefused() throws Exception {
+        Files.createFile(home.resolve("cli-2.jar"));
+
+        assertThat(shell("$0 status").err()).contains("has two releases, cli-1.jar and cli-2.jar");
     }
 
     @Test

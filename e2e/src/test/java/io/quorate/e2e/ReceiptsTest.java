@@ -258,7 +258,8 @@ class ReceiptsTest {
             Programs.Ran ran = shell.run("set -x\nNODE=" + address + "\n" + String.join("\n", blocks));
 
             assertThat(ran.status()).as("%s: %s", page, ran).isZero();
-            assertThat(ran.out()).contains(page.equals("build/client.md") ? "registered sensor-2" : "REFUSED at check proof");
+            assertThat(ran.out())
+                    .contains(page.equals("build/client.md") ? "registered sensor-2" : "REFUSED at check proof");
         }
     }
 }

@@ -30,8 +30,12 @@ class RecoveryTest {
     private static final Pattern CALL =
             Pattern.compile("(validator|status|diagnose|kv|register|vote|open|commit|reveal|receipt)\\b.*");
 
-    private static final List<String> PAGES =
-            List.of("operate/recovery.md", "operate/lost-disk.md", "operate/lost-key.md", "operate/lost-machines.md", "operate/chain-restart.md");
+    private static final List<String> PAGES = List.of(
+            "operate/recovery.md",
+            "operate/lost-disk.md",
+            "operate/lost-key.md",
+            "operate/lost-machines.md",
+            "operate/chain-restart.md");
 
     /** The blocks of the pages, in order. */
     private enum Step {

@@ -1,5 +1,6 @@
 package io.quorate.node.p2p;
 
+import io.quorate.api.version.BuildInfo;
 import io.quorate.node.p2p.identity.Multiaddr;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ public record NetworkConfig(
                 false,
                 false,
                 "",
-                "quorate",
+                "quorate/" + BuildInfo.CURRENT,
                 Optional.empty(),
                 Limits.defaults(),
                 Times.defaults());

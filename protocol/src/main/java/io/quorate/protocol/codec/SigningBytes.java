@@ -1,7 +1,7 @@
 package io.quorate.protocol.codec;
 
-import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
@@ -54,12 +54,12 @@ public final class SigningBytes {
     }
 
     /**
- * The bytes to sign for a history response: tag, chain id 32, the hash of the encoded response without its signature.
- * Hardware tokens limit the length of a message.
- */
+     * The bytes to sign for a history response: tag, chain id 32, the hash of the encoded response without its signature.
+     * Hardware tokens limit the length of a message.
+     */
     public static byte[] of(ChainId chain, HistoryAnswer answer) {
         Hash digest = Sha256.hash(ToWire.historyAnswer(answer).build().toByteArray());
-return tagged(ANSWER_DOMAIN, chain, digest.toBytes());
+        return tagged(ANSWER_DOMAIN, chain, digest.toBytes());
     }
 
     private static byte[] tagged(byte[] tag, ChainId chain, byte[] body) {

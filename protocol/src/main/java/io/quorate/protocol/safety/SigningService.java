@@ -91,7 +91,7 @@ public final class SigningService {
             return invalid("the signer does not hold key " + request.key().brief());
         }
         Supplier<Signature> signing = () -> key.signer().sign(SigningBytes.of(chain, request));
-        
+
         if (!(request instanceof SigningRequest.OfVote vote)) {
             return new SignerReply.Signed(signing.get());
         }

@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.SslContext;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.node.dashboard.Dashboard;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.http.HttpAnswer;
@@ -91,7 +92,7 @@ public final class RpcServer implements AutoCloseable {
                                 .flatMap(RpcFunctions::of))
                 .toList();
         JsonRpc rpc = new JsonRpc(
-                Discovery.withDiscovery(all, version()),
+                Discovery.withDiscovery(all, BuildInfo.CURRENT.version()),
                 new Permissions(fullName),
                 config.calls().batch(),
                 clocks.cpuNanos());
@@ -120,12 +121,6 @@ public final class RpcServer implements AutoCloseable {
             workers.close();
             throw e;
         }
-    }
-
-    /** The version in the jar's manifest. */
-    private static String version() {
-        return Optional.ofNullable(RpcServer.class.getPackage().getImplementationVersion())
-                .orElse("development");
     }
 
     /** The address the server listens on. */

@@ -17,7 +17,7 @@ run(async () => {
   const names = await page.locator('#validators tbody th').allTextContents();
   for (const name of ['alice', 'bob', 'charlie']) assert.ok(names.includes(name), `${name} is in ${names}`);
   await until(page, () => Array.from(document.querySelectorAll('#validators tbody tr'))
-    .filter((row) => /(notarize|finalize) \d/.test(row.cells[3].textContent)).length >= 3);
+    .filter((row) => /(notarize|finalize) after /.test(row.cells[3].textContent)).length >= 3);
   await untilSays(page, '#validators tbody', 'this node');
   await untilSays(page, '#validators tbody', 'no faults');
   await untilSays(page, '#verdict', 'Finalizing blocks');
@@ -36,6 +36,29 @@ run(async () => {
     && document.querySelectorAll('#votes circle').length >= 3, before);
   assert.match(await viewShown(), /^View [\d,]+$/);
   assert.match(await page.locator('#votes').getAttribute('aria-label'), /^Votes of view \d+: \d of \d notarize/);
+
+  // After every update over three views, the heading, the plot and the table are of one view.
+  const updates = await page.evaluate(() => new Promise((resolve) => {
+    const seen = [];
+    const observer = new MutationObserver(() => {
+      const text = ['#round-title', '#validators-title'].map((id) => document.querySelector(id).innerText).join(' ')
+        + ' ' + document.querySelector('#votes').getAttribute('aria-label');
+      seen.push({
+        views: Array.from(text.matchAll(/view (\d[\d,]*)/gi), (match) => match[1].replaceAll(',', '')),
+        plotted: new Set(Array.from(document.querySelectorAll('#votes circle.finalize'), (dot) => dot.getAttribute('cy'))).size,
+        listed: document.querySelectorAll('#validators td[data-phase="finalized"]').length,
+      });
+      if (new Set(seen.map(({ views }) => views[0])).size > 3) {
+        observer.disconnect();
+        resolve(seen);
+      }
+    });
+    observer.observe(document.querySelector('main'), { subtree: true, childList: true, characterData: true });
+  }));
+  for (const { views, plotted, listed } of updates) {
+    assert.deepEqual(views, [views[0], views[0], views[0]]);
+    assert.equal(listed, plotted);
+  }
 
   // The plots have something in them.
   await until(page, () => document.querySelector('#latency-plot .dots')?.getAttribute('d').length > 0);

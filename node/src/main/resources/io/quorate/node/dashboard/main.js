@@ -155,7 +155,7 @@ const live = every(250, async () => {
     history.add(recent);
   }
   state = latest;
-  shown = roundToShow(recent.rounds);
+  shown = roundToShow(recent.rounds.filter((round) => round.epoch === state.epoch)) ?? shown;
   showRound();
 });
 
@@ -170,8 +170,7 @@ const status = every(1000, async () => {
   showHealth(health);
   showHaltHeight(health);
   showPeers(peers);
-  const byKey = new Map(peers.filter((peer) => peer.validatorKey).map((peer) => [peer.validatorKey, peer]));
-  showValidators(set, { self: state?.self, round: shown?.epoch === set.epoch ? shown : undefined, peers: byKey });
+  if (state !== undefined) showRound();
   showFigures(health);
 });
 
@@ -225,19 +224,27 @@ function nameOf(index) {
   return validator === undefined ? `#${index}` : label(validator);
 }
 
+/** Draws the view's panel and the table of validators together, so that both show the same view. */
 function showRound() {
   finalized(state.finalizedHeight, final.height === state.finalizedHeight ? final.millis : 0);
-  setText(byId('height-note'), `epoch ${whole(state.epoch)}, view ${whole(state.view)}`);
-  for (const step of byId('phases').children) mark(step, 'now', step.dataset.phase === state.phase ? 'yes' : 'no');
-  const silent = state.missing.length < (set?.validators.length ?? 0) ? state.missing.map(label).join(', ') : '';
-  setText(byId('waiting'), `View ${whole(state.view)}, led by ${label(state.leader)}, waits for ${state.waitingFor}.${silent === '' ? '' : ` No vote yet from ${silent}.`}`);
+  setText(byId('height-note'), `epoch ${whole(state.epoch)}`);
   setText(byId('who'), `${chain === '' ? '' : `chain ${chain} · `}${state.self ? label(state.self) : 'a follower'}`);
   if (set !== undefined && state.epoch !== set.epoch) status.now();
-  if (set === undefined || shown === undefined || shown.epoch !== set.epoch) return;
+  // Votes name validators by their index in their own epoch's set: keep the last view until set and round match.
+  if (set === undefined || (shown !== undefined && shown.epoch !== set.epoch)) return;
+  const byKey = new Map(peers.filter((peer) => peer.validatorKey).map((peer) => [peer.validatorKey, peer]));
+  showValidators(set, { self: state.self, round: shown, peers: byKey });
+  if (shown === undefined) return;
   const after = (kind) => shown.certificates.find((certificate) => certificate.kind === kind)?.afterMicros;
   const begin = shown.proposedMicros ?? 0;
   const outcome = after('finalize') !== undefined ? `final after ${millis(Math.max(0, after('finalize') - begin) / 1000)}`
     : after('nullify') !== undefined ? 'skipped' : after('notarize') !== undefined ? 'notarized' : 'voting';
+  const phase = after('finalize') !== undefined ? 'FINALIZED' : after('notarize') !== undefined ? 'COMMITTING'
+    : shown.proposedMicros !== undefined ? 'VOTING' : 'PROPOSING';
+  for (const step of byId('phases').children) mark(step, 'now', step.dataset.phase === phase ? 'yes' : 'no');
+  const silent = set.validators.filter(({ index }) => !shown.votes.some((vote) => vote.index === index));
+  const waiting = shown.view === state.view ? `Waiting for ${state.waitingFor}. ` : '';
+  setText(byId('waiting'), waiting + (silent.length === 0 ? 'Every validator has voted.' : `No vote from ${silent.map(label).join(', ')}.`));
   setText(byId('round-title'), `View ${whole(shown.view)}`);
   setText(byId('round-place'), `epoch ${whole(shown.epoch)} · led by ${nameOf(shown.leader)} · ${outcome}`);
   const kinds = ['notarize', 'finalize', 'nullify'].filter((kind) => kind !== 'nullify' || shown.votes.some((vote) => vote.kind === kind));

@@ -1,7 +1,7 @@
 // The lists: validators, decisions, evidence, peers.
 
 import { byId, each, html, mark, pair, quote, row, setText } from './dom.js';
-import { ago, bytes, clip, count, label, percent, whole } from './format.js';
+import { ago, bytes, clip, count, label, millis, percent, whole } from './format.js';
 
 const PHASE_AFTER_VOTE = { notarize: 'notarized', nullify: 'nullified', finalize: 'finalized' };
 const ORDER = ['notarize', 'nullify', 'finalize'];
@@ -21,6 +21,7 @@ export function showValidators({ validators, totalPower, quorumPower, toleratedP
   const section = byId('validators');
   const outside = others.length === 0 ? '' : ` · ${others.length} with stake outside the set`;
   setText(byId('validators-note'), `quorum ${whole(quorumPower)} of ${whole(totalPower)} · ${faultTolerance(validators, toleratedPower)}${outside}`);
+  setText(byId('validators-title'), round === undefined ? 'Validators' : `Validators in view ${whole(round.view)}`);
   each(table(section, validators), validators, (each) => each.publicKey,
     () => row(['name', 'number', '', '', '', 'number wide', 'number wide']),
     (line, validator) => {
@@ -34,8 +35,7 @@ export function showValidators({ validators, totalPower, quorumPower, toleratedP
       const now = phaseOf(validator, round);
       setText(phase, now);
       mark(phase, 'phase', now);
-      if (validator.lastVote === undefined) pair(vote, 'none in this epoch', '');
-      else pair(vote, `${validator.lastVote.kind} ${whole(validator.lastVote.view)}`, `, ${ago(validator.lastVote.agoMillis)}`);
+      pair(vote, ...lastVoteOf(validator, round));
       const peer = peers.get(validator.publicKey);
       setText(score, isSelf ? 'this node' : peer ? penaltyScore(peer.faultPoints) : 'not connected');
       mark(score, 'level', isSelf || (peer && peer.faultPoints === 0) ? 'good' : peer ? 'warn' : 'bad');
@@ -59,6 +59,13 @@ function phaseOf(validator, round) {
   const kinds = round.votes.filter((vote) => vote.index === validator.index).map((vote) => vote.kind);
   if (kinds.length === 0) return validator.index === round.leader ? 'leader' : 'no vote yet';
   return PHASE_AFTER_VOTE[ORDER[Math.max(...kinds.map((kind) => ORDER.indexOf(kind)))]];
+}
+
+/** A validator's last vote in the round that is shown, timed as in the plot; else how long it has been silent. */
+function lastVoteOf(validator, round) {
+  const last = round?.votes.filter((vote) => vote.index === validator.index).sort((one, other) => one.afterMicros - other.afterMicros).pop();
+  if (last !== undefined) return [last.kind, ` after ${millis(Math.max(0, last.afterMicros - (round.proposedMicros ?? 0)) / 1000)}`];
+  return ['none', validator.lastVote === undefined ? ' in this epoch' : `, last seen ${ago(validator.lastVote.agoMillis)}`];
 }
 
 function penaltyScore(score) {

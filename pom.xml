@@ -5,6 +5,12 @@
   <artifactId>quorate-parent</artifactId>
   <version>0.1.0</version>
   <packaging>pom</packaging>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
   <modules>
     <module>crypto</module>
     <module>protocol</module>
@@ -23,11 +29,13 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
     <!-- The default tier of tests. The profiles full and exhaustive are the others: develop.md, Tests. -->
     <excludedGroups>full,exhaustive</excludedGroups>
     <e2e.tests>FirstStepsTest</e2e.tests>
     <examples.skip>true</examples.skip>
+    <!-- The profile coverage puts its agent here. -->
+    <argLine/>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.4.2</archunit.version>
@@ -349,6 +357,23 @@
             </execution>
           </executions>
         </plugin>
+        <plugin>
+          <groupId>org.jacoco</groupId>
+          <artifactId>jacoco-maven-plugin</artifactId>
+          <version>0.8.16</version>
+          <configuration>
+            <!-- Generated code. -->
+            <excludes>
+              <exclude>**/wire/**</exclude>
+              <exclude>**/proto/**</exclude>
+            </excludes>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+        </plugin>
         <!-- These two are for scripts/dependencies; 2.23 is the newest for Maven 3.8. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -405,12 +430,42 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <id>sources</id>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+              <phase>verify</phase>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
+          <executions>
+            <execution>
+              <id>javadoc</id>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+              <phase>verify</phase>
+              <configuration>
+                <!-- Not "missing": a comment says what the name and the types do not, and has no tags that repeat them. -->
+                <doclint>all,-missing</doclint>
+                <failOnWarnings>true</failOnWarnings>
+                <!-- Nothing is looked up on the network. -->
+                <detectJavaApiLink>false</detectJavaApiLink>
+                <detectOfflineLinks>false</detectOfflineLinks>
+                <notimestamp>true</notimestamp>
+                <!-- Generated code that no user calls. -->
+                <excludePackageNames>*.wire</excludePackageNames>
+                <quiet>true</quiet>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -422,7 +477,7 @@
             <!-- The names of packages with slow tests come late: they start first, so that none is left at the end. -->
             <runOrder>reversealphabetical</runOrder>
             <!-- Most classes end before optimized code pays: without it they take a third less CPU time. -->
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -652,6 +707,47 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Measures what the tests cover; the module cli writes the report. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>io.quorate.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For scripts/release: source and Javadoc jars; the module cli adds the SBOM. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

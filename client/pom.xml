@@ -40,43 +40,14 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- Programs depend on this module: it is published with its sources and its Javadoc. Both are made last, so that
-           whoever builds a node does not wait for them. -->
+      <!-- The profile release does this for every library. Here every build checks the Javadoc. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>sources</id>
-            <goals>
-              <goal>jar-no-fork</goal>
-            </goals>
-            <phase>verify</phase>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>javadoc</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <phase>verify</phase>
-            <configuration>
-              <!-- Not "missing": a comment says what the name and the types do not, and has no tags that repeat them. -->
-              <doclint>all,-missing</doclint>
-              <failOnWarnings>true</failOnWarnings>
-              <!-- Nothing is looked up on the network. -->
-              <detectJavaApiLink>false</detectJavaApiLink>
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <notimestamp>true</notimestamp>
-              <quiet>true</quiet>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -8,6 +8,10 @@
   </parent>
   <artifactId>node</artifactId>
   <description>The daemon</description>
+  <properties>
+    <!-- No library: nobody builds on this module. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -53,7 +53,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- These tests run the same code for minutes, so optimizing it pays. scripts/quorate explains the limits. -->
-          <argLine>-XX:+UseSerialGC -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000</argLine>
+          <argLine>@{argLine} -XX:+UseSerialGC -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000</argLine>
         </configuration>
       </plugin>
       <plugin>

@@ -30,7 +30,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
-    <!-- The default tier of tests. The profiles full and exhaustive are the others: develop.md, Tests. -->
+    <!-- The default tier of tests. The profiles full and exhaustive are the others: testing.md, Tiers. -->
     <excludedGroups>full,exhaustive</excludedGroups>
     <e2e.tests>FirstStepsTest</e2e.tests>
     <examples.skip>true</examples.skip>

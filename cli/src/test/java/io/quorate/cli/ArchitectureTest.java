@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Enforces the module dependencies in docs/internals/develop.md: dependencies point only downwards, and the pure modules stay
+ * Enforces the module dependencies in docs/internals/architecture.md: dependencies point only downwards, and the pure modules stay
  * pure.
  */
 class ArchitectureTest {

@@ -68,10 +68,10 @@ class PackagePagesTest {
         assertThat(unknown).isEmpty();
     }
 
-    /** The two pictures in docs/internals/develop.md name each step by its class. */
+    /** The two pictures in docs/internals/architecture.md name each step by its class. */
     @Test
     void thePathsThroughTheCodeNameClassesThatExist() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "internals/develop.md"));
+        String page = Files.readString(Path.of("..", "docs", "internals/architecture.md"));
         String paths = page.substring(page.indexOf("## Two paths"), page.indexOf("## Threads"));
         List<String> steps = Pattern.compile("(?m)^ ([A-Z]\\w+)  ")
                 .matcher(paths)

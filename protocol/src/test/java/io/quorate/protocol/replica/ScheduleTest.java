@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Message schedules that broke earlier drafts of the rules, step by step: the table at the end of simulation.md. */
+/** Message schedules that broke earlier drafts of the rules, step by step. */
 class ScheduleTest {
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
     private final Block red = chain.block(chain.root, 1, 1_000);

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /**
  * Changes members and their keys. The caller has authorized the change, and checked proofs of possession. Each method
- * may throw a {@link RejectedException} with one of {@link MemberFailures}. Not thread-safe.
+ * may throw a {@code RejectedException} with one of {@link MemberFailures}. Not thread-safe.
  */
 public final class MemberRegistry {
     /** Maximum number of a member's active operator and node keys. */

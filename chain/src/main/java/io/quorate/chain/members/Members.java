@@ -60,7 +60,7 @@ public final class Members {
     /**
      * A member that is not expelled.
      *
-     * @throws RejectedException if there is none of this name
+     * @throws io.quorate.chain.module.RejectedException if there is none of this name
      */
     public Member require(String name) {
         Member member = find(name).orElseThrow(() -> MemberFailures.UNKNOWN_MEMBER.reject(name));

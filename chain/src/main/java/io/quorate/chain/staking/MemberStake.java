@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * What owners and proposals do to a member's stake and validator. The caller has authorized the change. Each method may
- * throw a {@link RejectedException} with one of {@link StakingFailures}.
+ * throw a {@code RejectedException} with one of {@link StakingFailures}.
  */
 public final class MemberStake {
     /** Event: a proposal has set a member's stake. Fields: {@code account}, {@code name}, {@code stake}. */

@@ -4,7 +4,7 @@ package io.quorate.crypto.keystore;
  * The cost parameters of scrypt (RFC 7914). Deriving a key takes 128·n·r bytes of memory and time proportional to
  * n·r·p.
  *
- * @param n a power of two, from 2 to 262144, and below 65536 if r is 1 (RFC 7914, section 2: n < 2^(128·r/8))
+ * @param n a power of two, from 2 to 262144, and below 65536 if r is 1 (RFC 7914, section 2: {@code n < 2^(128·r/8)})
  * @param r from 1 to 16
  * @param p from 1 to 16
  */

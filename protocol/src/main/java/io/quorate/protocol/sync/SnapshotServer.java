@@ -129,7 +129,7 @@ public final class SnapshotServer implements AutoCloseable {
         return snapshots.keySet().stream().findFirst();
     }
 
-    /** Takes one input: a change of connections, a snapshot message from {@link Ingress}, or a tick. Ignores replies. */
+    /** Takes one input: a change of connections, a snapshot message from {@code Ingress}, or a tick. Ignores replies. */
     public void step(Input input) {
         if (input instanceof Input.Connected peer) {
             connected.put(peer.peer(), peer.validator());

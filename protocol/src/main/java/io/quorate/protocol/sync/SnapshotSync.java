@@ -95,7 +95,7 @@ public final class SnapshotSync implements AutoCloseable {
         return status;
     }
 
-    /** Takes one input: a change of connections, a snapshot message from {@link Ingress}, or a tick. Ignores requests. */
+    /** Takes one input: a change of connections, a snapshot message from {@code Ingress}, or a tick. Ignores requests. */
     public void step(BlockTime now, Input input) {
         if (input instanceof Input.Connected connected) {
             peers.connected(connected.peer(), connected.validator());

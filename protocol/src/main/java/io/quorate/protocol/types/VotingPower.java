@@ -26,7 +26,7 @@ public record VotingPower(long units) implements Comparable<VotingPower> {
     /**
      * Whether this power is a quorum of a set with the given total: 3P >= 2W, exactly.
      *
-     * <p>Both products stay below 2^63: 3 * 2^61 < 2^63.
+     * <p>Both products stay below 2^63: {@code 3 * 2^61 < 2^63}.
      */
     public boolean isQuorumOf(VotingPower total) {
         // consensus.md, Powers and quorums
@@ -38,7 +38,7 @@ public record VotingPower(long units) implements Comparable<VotingPower> {
         return new VotingPower((2 * units + 2) / 3);
     }
 
-    /** The most Byzantine power that a set with this total tolerates: the largest F with 3F < W. */
+    /** The most Byzantine power that a set with this total tolerates: the largest F with {@code 3F < W}. */
     public VotingPower toleratedByzantine() {
         return new VotingPower(units == 0 ? 0 : (units - 1) / 3);
     }

@@ -30,7 +30,7 @@ public interface ModuleWorkload {
         /**
          * Sends a transaction to a random node. It may fail, or be lost.
          *
-         * @param sender the name of any account: see {@link SimulatedScheme#account}
+         * @param sender the name of any account: see {@code SimulatedScheme.account}
          */
         void submit(String sender, Operation... operations);
     }

@@ -69,7 +69,7 @@ public record Scenario(
         return faulty.stream().mapToLong(one -> powers.get(one.node())).sum();
     }
 
-    /** Whether the set tolerates its Byzantine power: 3F < W. */
+    /** Whether the set tolerates its Byzantine power: {@code 3F < W}. */
     public boolean isTolerable() {
         // consensus.md, Powers and quorums
         return 3 * byzantinePower() < totalPower();

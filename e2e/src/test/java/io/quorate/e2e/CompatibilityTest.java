@@ -1,0 +1,121 @@
+package io.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.CommandResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** compatibility.md, Fixtures: this build reads what each release wrote. The script {@code record} says what that is. */
+@ParameterizedClass
+@ValueSource(strings = "0.1.0")
+class CompatibilityTest {
+    private static final String CHAIN = " --chain DIR/genesis.json";
+
+    private final Path archive;
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    CompatibilityTest(String release) {
+        archive = Path.of("src", "test", "compatibility", release + ".tar.gz");
+    }
+
+    @BeforeEach
+    void unpack() throws Exception {
+        Programs.Ran ran = Programs.run(directory, "", words("tar --no-same-owner -C DIR -xzf " + archive));
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+
+    @Test
+    void itsReceiptsAreValid() {
+        assertThat(out("verify DIR/transaction.json" + CHAIN)).contains("was executed and succeeded");
+        assertThat(out("verify DIR/value.receipt" + CHAIN)).contains("before-kill", "two");
+        assertApproved("approval.json", "approved");
+    }
+
+    @Test
+    void itsSnapshotAndSigningHistoryAreImported() {
+        out("snapshot import --base-path DIR/restored --in DIR/state.snapshot" + CHAIN);
+        out("key protection import --base-path DIR/data --in DIR/history.json" + CHAIN);
+
+        assertThat(out("verify --base-path DIR/restored" + CHAIN)).startsWith("valid: ");
+    }
+
+    @Test
+    void itsValidatorContinuesTheChainAndANewNodeExecutesAllBlocks() throws Exception {
+        assertThat(out("verify --base-path DIR/data" + CHAIN)).startsWith("valid: ");
+        String keys = " --base-path DIR/follower --passphrase-file DIR/passphrase";
+        out("key generate --purpose node" + keys);
+        int peers = TestPorts.free();
+        String reserved = "/ip4/127.0.0.1/tcp/" + peers + "/p2p/"
+                + out("key inspect" + keys).replaceFirst("(?s).*(12D3KooW\\w+).*", "$1");
+        int rpc = TestPorts.free();
+        String monitor = " --rpc http://127.0.0.1:" + rpc + " --rpc-token-file DIR/monitor.token";
+        String operator = monitor.replace("monitor.token", "data/rpc-token");
+        try (NodeProcess validator = start(
+                "validator", "--config DIR/node.toml --port 0 --reserved-nodes " + reserved + " --rpc-port " + rpc)) {
+            awaitSuccess(validator, "kv get validator-1/before-stop" + monitor);
+            assertThat(out("kv get validator-1/before-stop" + monitor)).contains("one");
+            assertThat(out("kv get validator-1/before-kill" + monitor)).contains("two");
+            out("vote --instance security --decision pending --value yes" + operator);
+
+            String address = validator.out().replaceFirst("(?s).*?listening on (\\S+).*", "$1");
+            int port = TestPorts.free();
+            try (NodeProcess follower = start(
+                    "follower",
+                    "--listen-addr 127.0.0.1 --port " + peers + keys + " --rpc-port " + port + " --bootnodes " + address
+                            + CHAIN)) {
+                long height = Rpc.JSON
+                        .readTree(out("kv put last three --json" + operator))
+                        .required("height")
+                        .asLong();
+                awaitSuccess(
+                        follower,
+                        "receipt --decision validator-1/pending --out DIR/new.json --min-height " + height
+                                + " --rpc-token-file DIR/follower/rpc-token --rpc http://127.0.0.1:" + port);
+            }
+        }
+        assertApproved("new.json", "pending");
+    }
+
+    private void assertApproved(String receipt, String topic) {
+        assertThat(out("verify DIR/" + receipt + " --policy DIR/policy.json --expect yes --decision validator-1/"
+                        + topic + CHAIN))
+                .startsWith("APPROVED");
+    }
+
+    private NodeProcess start(String name, String options) throws IOException {
+        return NodeProcess.start(directory, name, words(options + " --prometheus-port 0 --exit-with-parent"));
+    }
+
+    private void awaitSuccess(NodeProcess node, String line) throws InterruptedException {
+        Await.until(line, () -> run(line) + "\n" + node, () -> {
+            assertThat(node.isAlive()).as(node::toString).isTrue();
+            return run(line).status() == 0;
+        });
+    }
+
+    private String out(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as("%s: %s", line, result).isZero();
+        return result.out();
+    }
+
+    private CommandResult run(String line) {
+        return CommandResult.of(words(line).toArray(String[]::new));
+    }
+
+    private List<String> words(String line) {
+        return Stream.of(line.split(" "))
+                .map(word -> word.replace("DIR", directory.toString()))
+                .toList();
+    }
+}

@@ -56,7 +56,7 @@ class CompatibilityTest {
         out("key generate --purpose node" + keys);
         int peers = TestPorts.free();
         String reserved = "/ip4/127.0.0.1/tcp/" + peers + "/p2p/"
-                + out("key inspect" + keys).replaceFirst("(?s).*(12D3KooW\\w+).*", "$1");
+                + out("key inspect --base-path DIR/follower").replaceFirst("(?s).*(12D3KooW\\w+).*", "$1");
         int rpc = TestPorts.free();
         String monitor = " --rpc http://127.0.0.1:" + rpc + " --rpc-token-file DIR/monitor.token";
         String operator = monitor.replace("monitor.token", "data/rpc-token");

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.UntrustedJson;
+import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -109,6 +110,7 @@ public final class ReceiptJson {
      * @throws IllegalArgumentException with a reason, if the node is not a receipt
      */
     public static Receipt of(JsonNode node) {
-        return Json.parse(node, ReceiptTree.class).toReceipt();
+        // receipts.md, The JSON form: the limits are those of the binary form, so both forms get one verdict
+        return StoredForms.receipt(StoredForms.encode(Json.parse(node, ReceiptTree.class).toReceipt()));
     }
 }

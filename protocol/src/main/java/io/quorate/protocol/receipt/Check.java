@@ -2,7 +2,7 @@ package io.quorate.protocol.receipt;
 
 import java.util.Locale;
 
-/** The checks of a receipt, in their order. The first one that fails is reported. */
+/** The checks of a receipt, as in receipts.md, Verification. The first one that fails is reported. */
 public enum Check {
     /** The bytes are a receipt within the limits, in canonical form. */
     FORM,

@@ -111,10 +111,15 @@ public record Receipt(
         /**
          * Copies the list.
          *
-         * @throws IllegalArgumentException if the index is negative
+         * @throws IllegalArgumentException if the index is negative, or no transaction has the operation that failed
          */
         public Execution {
             require(index >= 0, "an index is not negative");
+            if (result instanceof TransactionResult.Failed failed) {
+                require(
+                        failed.operation() >= 0 && failed.operation() < Transaction.MAX_OPERATIONS,
+                        "the index of an operation is below " + Transaction.MAX_OPERATIONS);
+            }
             siblings = List.copyOf(siblings);
         }
     }

@@ -65,6 +65,7 @@ final class LedgerChain {
 
     final byte[] genesisFile;
     final Genesis genesis;
+    private final SignatureScheme votes;
     private final Chain ledger;
     final BlockStore store = new MemoryBlockStore();
     private ValidatorSet set;
@@ -74,21 +75,27 @@ final class LedgerChain {
     }
 
     LedgerChain(DevelopmentKeys... first) {
-        genesisFile = GenesisFormat.write(specification(first));
+        this(specification(SCHEME, first));
+    }
+
+    LedgerChain(Genesis specification) {
+        votes = SignatureSchemes.deterministic(specification.scheme()).orElseThrow();
+        genesisFile = GenesisFormat.write(specification);
         genesis = GenesisFormat.parse(genesisFile, "the test's genesis");
-        ledger = Ledger.chain(genesis, SCHEME, SCHEME);
+        ledger = Ledger.chain(genesis, votes, SCHEME);
         store.commit(GenesisBlock.of(genesis, ledger));
         set = genesis.validators();
     }
 
-    private static Genesis specification(DevelopmentKeys... first) {
+    /** If the scheme has several members, the validators use them in turn. */
+    static Genesis specification(SignatureScheme votes, DevelopmentKeys... first) {
         VotingPower stake = new VotingPower(100);
         return new Genesis(
                         new ChainId(Sha256.hash(new byte[0])),
                         "ledger-chain",
                         true,
                         new BlockTime(1_735_689_600_000L),
-                        SCHEME.id(),
+                        votes.id(),
                         Duration.ofMillis(250),
                         Duration.ofSeconds(1),
                         EPOCH,
@@ -96,7 +103,7 @@ final class LedgerChain {
                         Stream.of(first)
                                 .map(keys -> new Genesis.Member(
                                         keys.id(),
-                                        keys.validator().publicKey(),
+                                        signer(keys, votes).publicKey(),
                                         keys.account().publicKey(),
                                         stake))
                                 .toList())
@@ -138,9 +145,9 @@ final class LedgerChain {
     }
 
     Operation join(DevelopmentKeys keys) {
-        Signer votes = keys.validator().signer();
-        byte[] statement = KeyProofs.join(genesis.chain(), keys.account().publicKey(), votes.publicKey());
-        return new StakingOperation.Join(keys.id(), votes.publicKey(), votes.sign(statement));
+        Signer signer = signer(keys, votes);
+        byte[] statement = KeyProofs.join(genesis.chain(), keys.account().publicKey(), signer.publicKey());
+        return new StakingOperation.Join(keys.id(), signer.publicKey(), signer.sign(statement));
     }
 
     ValidatorSet set() {
@@ -208,9 +215,13 @@ final class LedgerChain {
         return new Certificate(subject, signers, signatures);
     }
 
-    private static Signer signer(Validator validator) {
+    private static Signer signer(DevelopmentKeys keys, SignatureScheme votes) {
+        return keys.validator(votes.members().get(List.of(DevelopmentKeys.values()).indexOf(keys) % votes.members().size())).signer();
+    }
+
+    Signer signer(Validator validator) {
         return Stream.of(DevelopmentKeys.values())
-                .map(keys -> keys.validator().signer())
+                .map(keys -> signer(keys, votes))
                 .filter(signer -> signer.publicKey().equals(validator.key()))
                 .findFirst()
                 .orElseThrow();
@@ -250,11 +261,11 @@ final class LedgerChain {
         }
     }
 
-    private Receipt build(Height height, Receipt.Claim claim, Optional<Height> from) {
+    Receipt build(Height height, Receipt.Claim claim, Optional<Height> from) {
         return ((ReceiptBuilder.Built.Ready) new ReceiptBuilder(store, genesis).build(height, claim, from)).receipt();
     }
 
-    private Block top() {
+    Block top() {
         return store.head().orElseThrow().block();
     }
 }

@@ -1,0 +1,165 @@
+package io.quorate.cli.vectors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.client.Approval;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.merkle.MerkleProof;
+import io.quorate.crypto.merkle.MerkleTree;
+import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.receipt.Check;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The published vectors are a promise: every later version gives these verdicts on these bytes. */
+class VectorsTest {
+    private final Vectors vectors = new Vectors();
+
+    @Test
+    void receiptsAndPoliciesHaveTheirVerdicts() {
+        for (String file : List.of("receipts", "policies")) {
+            List<String> wrong = new ArrayList<>();
+            for (ObjectNode vector : Vectors.cases(file)) {
+                ObjectNode verdict = vectors.judge(vector);
+                if (!verdict.equals(vector.deepCopy().retain("verdict", "check", "block"))) {
+                    wrong.add(Vectors.text(vector, "name") + ": " + verdict);
+                }
+            }
+            assertThat(wrong).as(file).isEmpty();
+        }
+    }
+
+    @Test
+    void everyCheckHasAVectorThatFailsIt() {
+        assertThat(Vectors.cases("receipts")).map(vector -> vector.path("check").asText())
+                .containsAll(Stream.of(Check.values()).map(Check::id).toList());
+        assertThat(Vectors.cases("policies")).map(vector -> vector.path("check").asText())
+                .containsAll(Stream.of(Approval.Demand.values()).map(Approval.Demand::id).toList());
+    }
+
+    @Test
+    void signaturesHaveTheirVerdictsAndSeedsTheirKeys() {
+        for (JsonNode vector : Vectors.cases("signatures")) {
+            SignatureScheme scheme = SignatureSchemes.byId(Vectors.text(vector, "scheme")).orElseThrow();
+            PublicKey key = PublicKey.of(Vectors.bytes(vector, "key"));
+            assertMember(vector, "valid", scheme.verify(key, Vectors.bytes(vector, "message"), Signature.of(Vectors.bytes(vector, "signature"))));
+            if (vector.has("seed")) {
+                assertMember(vector, "key", scheme.signer(Vectors.bytes(vector, "seed")).publicKey());
+                assertMember(vector, "address", key.address());
+            }
+        }
+    }
+
+    @Test
+    void transactionsHaveTheirVerdictsAndIds() {
+        for (JsonNode vector : Vectors.cases("transactions")) {
+            byte[] bytes = Vectors.bytes(vector, "transaction");
+            Optional<String> failed = failedCheck(vectors.genesis(Vectors.text(vector, "genesis")), bytes);
+            assertMember(vector, "valid", failed.isEmpty());
+            failed.ifPresentOrElse(check -> assertMember(vector, "check", check),
+                    () -> assertMember(vector, "id", Transaction.fromBytes(bytes).id()));
+        }
+    }
+
+    private static Optional<String> failedCheck(Genesis genesis, byte[] bytes) {
+        Transaction transaction;
+        try {
+            transaction = Transaction.fromBytes(bytes);
+        } catch (IllegalArgumentException e) {
+            return Optional.of("form");
+        }
+        Verifier verifier = Verifier.of(genesis, SignatureSchemes.byId(genesis.scheme()).orElseThrow(), SignatureSchemes.ed25519());
+        return verifier.transaction(transaction) instanceof Verdict.Rejected<Transaction> rejected
+                ? Optional.of(rejected.peerFault() == PeerFault.WRONG_CHAIN ? "chain" : "signature")
+                : Optional.empty();
+    }
+
+    @Test
+    void genesisFilesHaveTheirChainIdsAndFirstSets() {
+        for (JsonNode vector : Vectors.cases("chains")) {
+            Genesis genesis = vectors.genesis(Vectors.text(vector, "name"));
+            assertMember(vector, "canonical", new String(GenesisFormat.canonical(genesis), UTF_8));
+            assertMember(vector, "chainId", genesis.chain().hash());
+            assertMember(vector, "validatorsHash", genesis.validators().hash());
+        }
+    }
+
+    @Test
+    void auditPathsLeadToTheirRoots() {
+        for (JsonNode vector : Vectors.cases("lists")) {
+            JsonNode leaves = vector.required("leaves");
+            assertMember(vector, "root", MerkleTree.root(leaves.valueStream().map(leaf -> Vectors.bytes(leaf, "leaf")).toList()));
+            for (int i = 0; i < leaves.size(); i++) {
+                MerkleProof proof = new MerkleProof(i, leaves.size(), siblings(leaves.path(i)));
+                assertThat(proof.proves(hash(vector, "root"), Vectors.bytes(leaves.path(i), "leaf"))).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void stateProofsLeadToTheirRoots() {
+        for (JsonNode vector : Vectors.cases("states")) {
+            Hash root = hash(vector, "root");
+            for (JsonNode entry : vector.required("keys")) {
+                SparseMerkleProof proof = new SparseMerkleProof(siblings(entry), Optional.ofNullable(entry.get("other"))
+                        .map(leaf -> new SparseMerkleProof.Leaf(hash(leaf, "keyHash"), hash(leaf, "valueHash"))));
+                byte[] key = Vectors.bytes(entry, "key");
+                assertThat(entry.has("value") ? proof.includes(root, key, Vectors.bytes(entry, "value")) : proof.excludes(root, key)).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void headersHaveTheirIdsAndVotes() {
+        for (JsonNode vector : Vectors.cases("headers")) {
+            BlockHeader header = BlockHeader.fromBytes(Vectors.bytes(vector, "header"));
+            Subject subject = Subject.finalize(new Round(header.epoch(), new View(vector.path("view").asLong())),
+                    new View(vector.path("parentView").asLong()), header.id());
+            assertMember(vector, "id", header.id());
+            assertMember(vector, "finalizeMessage", Bytes.of(SigningBytes.of(header.chain(), subject)));
+        }
+    }
+
+    @Test
+    void secretVotesHaveTheirCommitments() {
+        for (JsonNode vector : Vectors.cases("commitments")) {
+            assertMember(vector, "commitment", Commitment.of(vectors.genesis(Vectors.text(vector, "genesis")).chain(),
+                    Vectors.text(vector, "topic"), Vectors.text(vector, "instance"), Vectors.text(vector, "value"), Bytes.of(Vectors.bytes(vector, "nonce"))));
+        }
+    }
+
+    private static void assertMember(JsonNode vector, String member, Object actual) {
+        assertThat(actual).as("%s: %s", Vectors.text(vector, "name"), member).hasToString(Vectors.text(vector, member));
+    }
+
+    private static Hash hash(JsonNode vector, String member) {
+        return Hash.of(Vectors.bytes(vector, member));
+    }
+
+    private static List<Hash> siblings(JsonNode proof) {
+        return proof.required("siblings").valueStream().map(sibling -> Hash.fromHex(sibling.asText())).toList();
+    }
+}

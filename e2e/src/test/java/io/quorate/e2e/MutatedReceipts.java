@@ -74,7 +74,11 @@ final class MutatedReceipts {
     private ObjectNode next(int number) {
         ObjectNode original = pick(random.nextInt(4) == 0 ? policies : receipts, random.nextInt(POST_QUANTUM_ONE_IN) == 0);
         ObjectNode vector = original.deepCopy().remove(List.of("verdict", "check", "block"));
-        String mutation = vector.has("policy") && random.nextBoolean() ? mutatePolicy(vector) : mutateReceipt(vector);
+        ObjectNode unchanged = vector.deepCopy();
+        String mutation;
+        do {
+            mutation = vector.has("policy") && random.nextBoolean() ? mutatePolicy(vector) : mutateReceipt(vector);
+        } while (vector.equals(unchanged));
         vector.put("name", number + ": " + original.path("name").asText() + ": " + mutation);
         vector.setAll(vectors.judge(vector));
         if (mutation.startsWith("harmless")) {

@@ -49,7 +49,7 @@ public final class NodeAnswers {
             @Doc("bytes sent to it") long bytesOut,
 
             @Doc("penalty score; it halves every ten minutes, and the peer is banned at 100")
-            int faultPoints) {}
+            int penaltyScore) {}
 
     public record Rotated(
             @Doc("the new consensus key") PublicKey publicKey,

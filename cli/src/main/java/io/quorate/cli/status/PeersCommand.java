@@ -55,7 +55,7 @@ public final class PeersCommand extends ClientCommand<Peers> {
                     peer.finalizedHeight(),
                     bytes(peer.bytesIn()),
                     bytes(peer.bytesOut()),
-                    peer.faultPoints(),
+                    peer.penaltyScore(),
                     peer.id(),
                     peer.address().replace("/p2p/" + peer.id(), "") + StatusText.silence(peer)));
         }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param key that validator's key
  * @param silence time since the peer last sent anything
  * @param finalizedHeight the highest height that the peer has announced since it connected; 0 before the first
- * @param faultPoints the score for recent faults (network.md, Defence)
+ * @param penaltyScore the score for recent faults (network.md, Defence)
  */
 public record PeerSummary(
         PeerId id,
@@ -24,7 +24,7 @@ public record PeerSummary(
         long finalizedHeight,
         long bytesIn,
         long bytesOut,
-        int faultPoints) {
+        int penaltyScore) {
     /** Twice the keepalive interval (network.md, Defence). */
     private static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(10);
 

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param bytesOut bytes of sent frames
  * @param queuedBytes bytes waiting to be sent
  * @param dropped messages dropped because a queue was full
- * @param faultPoints penalty score for recent faults (network.md, Defence)
+ * @param penaltyScore penalty score for recent faults (network.md, Defence)
  */
 public record PeerInfo(
         PeerId id,
@@ -35,4 +35,4 @@ public record PeerInfo(
         long bytesOut,
         long queuedBytes,
         long dropped,
-        int faultPoints) {}
+        int penaltyScore) {}

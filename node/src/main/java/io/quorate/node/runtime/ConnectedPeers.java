@@ -29,7 +29,7 @@ record ConnectedPeers(PeerNetwork network, PeerHeights heights, ValidatorNames n
                 heights.of(peer.id()).number(),
                 peer.bytesIn(),
                 peer.bytesOut(),
-                peer.faultPoints());
+                peer.penaltyScore());
     }
 
     private Optional<String> memberName(PublicKey key) {

@@ -37,8 +37,8 @@ export function showValidators({ validators, totalPower, quorumPower, toleratedP
       if (validator.lastVote === undefined) pair(vote, 'none in this epoch', '');
       else pair(vote, `${validator.lastVote.kind} ${whole(validator.lastVote.view)}`, `, ${ago(validator.lastVote.agoMillis)}`);
       const peer = peers.get(validator.publicKey);
-      setText(score, isSelf ? 'this node' : peer ? penaltyScore(peer.faultPoints) : 'not connected');
-      mark(score, 'level', isSelf || (peer && peer.faultPoints === 0) ? 'good' : peer ? 'warn' : 'bad');
+      setText(score, isSelf ? 'this node' : peer ? penaltyScore(peer.penaltyScore) : 'not connected');
+      mark(score, 'level', isSelf || (peer && peer.penaltyScore === 0) ? 'good' : peer ? 'warn' : 'bad');
       setText(stake, validator.stake === undefined ? '–' : whole(validator.stake));
       setText(reputation, validator.reputation === undefined ? '–' : percent(validator.reputation, 10_000));
     });
@@ -151,7 +151,7 @@ export function showPeers(peers) {
     setText(height, whole(peer.finalizedHeight));
     setText(received, bytes(peer.bytesIn));
     setText(sent, bytes(peer.bytesOut));
-    setText(score, peer.faultPoints);
-    mark(score, 'level', peer.faultPoints === 0 ? 'good' : 'warn');
+    setText(score, peer.penaltyScore);
+    mark(score, 'level', peer.penaltyScore === 0 ? 'good' : 'warn');
   });
 }

@@ -175,7 +175,7 @@ public final class RpcHarness implements AutoCloseable {
     }
 
     /** The result of a call that must succeed. */
-    JsonNode result(String method, String params) {
+    public JsonNode result(String method, String params) {
         JsonNode answer = call(method, params);
         if (!answer.has("result")) {
             throw new AssertionError(method + " failed: " + answer);

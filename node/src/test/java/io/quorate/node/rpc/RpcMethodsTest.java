@@ -430,7 +430,7 @@ class RpcMethodsTest {
         assertThat(peers.at("/peers/0/direction").textValue()).isEqualTo("inbound");
         assertThat(peers.at("/peers/0/validator").textValue()).isEqualTo("bob");
         assertThat(peers.at("/peers/0/validatorKey")).isEqualTo(set.at("/validators/1/publicKey"));
-        assertThat(peers.at("/peers/0/faultPoints").intValue()).isEqualTo(60);
+        assertThat(peers.at("/peers/0/penaltyScore").intValue()).isEqualTo(60);
     }
 
     /** Bob's last vote was in another epoch, in which his index may have belonged to another validator. */

@@ -215,7 +215,7 @@ sealed interface Topic {
                 if (transaction.sender().toHex().equals(sender)) {
                     ObjectNode one = Json.object()
                             .put("txId", transaction.id().toString())
-                            .put("place", i);
+                            .put("txIndex", i);
                     if (i < block.results().size()) {
                         result(block.results().get(i), one);
                     }

@@ -74,6 +74,6 @@ final class PeerMethods {
                 peer.finalizedHeight(),
                 peer.bytesIn(),
                 peer.bytesOut(),
-                peer.faultPoints());
+                peer.penaltyScore());
     }
 }

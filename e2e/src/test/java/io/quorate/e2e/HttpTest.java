@@ -6,6 +6,7 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.cli.CommandResult;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import java.io.IOException;
@@ -350,6 +351,8 @@ class HttpTest {
                 "bob as a peer",
                 () -> command("peers").toString(),
                 () -> command("peers").out().contains("\nbob "));
+        assertThat(command("peers").out())
+                .containsSubsequence("\nbob ", BuildInfo.CURRENT.version(), BuildInfo.CURRENT.commit());
 
         assertThat(command("top").out()).contains("self", "\nbob ", "\ncharlie ");
     }

@@ -174,6 +174,8 @@ public final class ConsensusAnswers {
             @Doc("timeout of a view that starts now") long expectedTimeoutMillis) {}
 
     public record Health(
+            @Doc("the version of this node's software") String version,
+            @Doc("the Git commit that it was built from") String commit,
             @Doc("whether the node follows the chain and has detected no database corruption")
             boolean healthy,
 

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The version of this software, and the sources that it was built from.
@@ -16,6 +19,9 @@ import java.util.Properties;
 public record BuildInfo(String version, String commit) {
     /** The running build. */
     public static final BuildInfo CURRENT = load();
+
+    private static final String PRODUCT = "quorate/";
+    private static final Pattern USER_AGENT = Pattern.compile(PRODUCT + "([0-9A-Za-z.-]+)\\+([0-9A-Za-z.-]+)");
 
     private static BuildInfo load() {
         try (InputStream in = BuildInfo.class.getResourceAsStream("build.properties")) {
@@ -34,6 +40,17 @@ public record BuildInfo(String version, String commit) {
         return new BuildInfo(
                 properties.getProperty("version", "unknown"),
                 commit.matches("[0-9a-f]+") ? commit + suffix : "unknown");
+    }
+
+    /** The build that a peer claims; empty if it names another program, or has another form. */
+    public static Optional<BuildInfo> fromUserAgent(String text) {
+        Matcher parts = USER_AGENT.matcher(text);
+        return parts.matches() ? Optional.of(new BuildInfo(parts.group(1), parts.group(2))) : Optional.empty();
+    }
+
+    /** How a node names its software to peers: {@code quorate/0.1.0+04d68e57a1}. */
+    public String userAgent() {
+        return PRODUCT + this;
     }
 
     /** Both in the form of Semantic Versioning: {@code 0.1.0+04d68e57a1}. */

@@ -26,4 +26,17 @@ class BuildInfoTest {
 
         assertThat(BuildInfo.of(properties)).hasToString(shown);
     }
+
+    @Test
+    void aPeerReadsTheBuildFromTheUserAgent() {
+        BuildInfo build = new BuildInfo("0.2.0-SNAPSHOT", "04d68e57a1-dirty");
+
+        assertThat(BuildInfo.fromUserAgent(build.userAgent())).contains(build);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"''", "quorate/0.1.0", "other/0.1.0+04d6", "quorate/0.1.0+04d6 inbound"})
+    void anotherUserAgentNamesNoBuild(String text) {
+        assertThat(BuildInfo.fromUserAgent(text)).isEmpty();
+    }
 }

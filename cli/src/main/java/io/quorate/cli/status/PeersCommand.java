@@ -47,7 +47,7 @@ public final class PeersCommand extends ClientCommand<Peers> {
             terminal.show("no peers: see quorate diagnose");
             return;
         }
-        terminal.show(line("validator", "direction", "height", "received", "sent", "penalty", "peer id", "address"));
+        terminal.show(line("validator", "direction", "height", "received", "sent", "penalty", "version", "commit", "peer id", "address"));
         for (Peer peer : answer.peers()) {
             terminal.show(line(
                     peer.validator().orElse("-"),
@@ -56,13 +56,15 @@ public final class PeersCommand extends ClientCommand<Peers> {
                     bytes(peer.bytesIn()),
                     bytes(peer.bytesOut()),
                     peer.penaltyScore(),
+                    peer.version().orElse("-"),
+                    peer.commit().orElse("-"),
                     peer.id(),
                     peer.address().replace("/p2p/" + peer.id(), "") + StatusText.silence(peer)));
         }
     }
 
     private static String line(Object... parts) {
-        return String.format(Locale.ROOT, "%-16s %-9s %9s %9s %9s %7s  %-52s %s", parts);
+        return String.format(Locale.ROOT, "%-16s %-9s %9s %9s %9s %7s  %-8s %-16s %-52s %s", parts);
     }
 
     static String bytes(long count) {

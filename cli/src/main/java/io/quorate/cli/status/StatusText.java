@@ -11,6 +11,7 @@ import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.api.rpc.LedgerAnswers.Totals;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ record StatusText(String url, Answers all) {
         ConsensusReport state = all.consensus();
         List<String> lines = new ArrayList<>();
         lines.add("node        " + self(state, all.health()) + signing() + " at " + url);
+        lines.add("version     " + new BuildInfo(all.health().version(), all.health().commit()));
         all.summary()
                 .ifPresent(summary -> lines.add("chain       " + summary.chain() + ", id "
                         + shortened(summary.chainId().toString())));

@@ -117,4 +117,11 @@ class StatusTextTest {
 
         assertThat(String.join("\n", lines())).contains("status unknown").doesNotContain("last vote:", "not connected");
     }
+
+    @Test
+    void theVersionIsTheNodesAndNotTheCommands() {
+        health.put("version", "0.0.7").put("commit", "04d68e57a1");
+
+        assertThat(lines()).contains("version     0.0.7+04d68e57a1");
+    }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node.health;
 
+import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.Optional;
 /**
  * A connected peer.
  *
+ * @param build the software that the peer claims to run
  * @param validator name of the peer's validator, if it runs one
  * @param key that validator's key
  * @param silence time since the peer last sent anything
@@ -17,6 +19,7 @@ import java.util.Optional;
 public record PeerSummary(
         PeerId id,
         String address,
+        Optional<BuildInfo> build,
         boolean inbound,
         Optional<String> validator,
         Optional<PublicKey> key,

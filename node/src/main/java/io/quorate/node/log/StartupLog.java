@@ -1,5 +1,6 @@
 package io.quorate.node.log;
 
+import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.NodeConfig;
@@ -14,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The first lines of a node's log: its name and chain, its validators, whether it votes, and its memory. */
+/** The first lines of a node's log: its version, name and chain, its validators, whether it votes, and its memory. */
 public final class StartupLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
@@ -24,6 +25,7 @@ public final class StartupLog {
             NodeConfig config, ValidatorSet set, ValidatorNames names, SignatureScheme votes, VotingKeys validator) {
         Genesis genesis = config.genesis();
         Tolerance tolerance = Tolerance.of(set);
+        LOG.info("quorate {}", BuildInfo.CURRENT);
         LOG.info("this is {}, on chain {} ({})", config.identity().name(), genesis.name(), genesis.chain());
         LOG.info(
                 "validators: {} with power {}; a quorum is {}; signatures {} by {}",

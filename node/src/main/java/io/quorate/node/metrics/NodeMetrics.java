@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
@@ -197,6 +198,10 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     private void registerOwnGauges() {
+        Gauge.builder("quorate.build.info", () -> 1)
+                .description("Always 1; the labels identify this node's software")
+                .tags("version", BuildInfo.CURRENT.version(), "commit", BuildInfo.CURRENT.commit())
+                .register(registry);
         gauge(
                 "consensus.active.participants",
                 "Validators of the current set whose votes reach this node",

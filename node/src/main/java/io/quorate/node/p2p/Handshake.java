@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.p2p.FailedConnection.Kind;
 import io.quorate.node.p2p.connection.Frame;
@@ -160,7 +161,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 environment.identity(),
                 environment.instance(),
                 environment.listenPort(),
-                config.software(),
+                BuildInfo.CURRENT.userAgent(),
                 config.name());
         provenKey = own.validator().map(Hello.ValidatorProof::key);
         write(ctx, FrameKind.HELLO, own.encode());

@@ -1,6 +1,5 @@
 package io.quorate.node.p2p;
 
-import io.quorate.api.version.BuildInfo;
 import io.quorate.node.p2p.identity.Multiaddr;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import java.util.Optional;
  * @param reservedOnly whether to refuse all other peers
  * @param mdns whether to look for peers on the local network by multicast DNS
  * @param name the operator's name for the node
- * @param software name and version of the program
  * @param directory where known peers and bans are stored; if empty, they are not stored
  * @param limits limits on peers and memory
  * @param times timeouts and intervals
@@ -31,7 +29,6 @@ public record NetworkConfig(
         boolean reservedOnly,
         boolean mdns,
         String name,
-        String software,
         Optional<Path> directory,
         Limits limits,
         Times times) {
@@ -67,7 +64,6 @@ public record NetworkConfig(
                 false,
                 false,
                 "",
-                "quorate/" + BuildInfo.CURRENT,
                 Optional.empty(),
                 Limits.defaults(),
                 Times.defaults());
@@ -76,13 +72,13 @@ public record NetworkConfig(
     /** With other advertised addresses. */
     public NetworkConfig withAnnounced(List<Multiaddr> addresses) {
         return new NetworkConfig(
-                listen, addresses, bootnodes, reserved, reservedOnly, mdns, name, software, directory, limits, times);
+                listen, addresses, bootnodes, reserved, reservedOnly, mdns, name, directory, limits, times);
     }
 
     /** With other bootnodes. */
     public NetworkConfig withBootnodes(List<Multiaddr> addresses) {
         return new NetworkConfig(
-                listen, announced, addresses, reserved, reservedOnly, mdns, name, software, directory, limits, times);
+                listen, announced, addresses, reserved, reservedOnly, mdns, name, directory, limits, times);
     }
 
     /**
@@ -92,13 +88,13 @@ public record NetworkConfig(
      */
     public NetworkConfig withReserved(List<Multiaddr> addresses, boolean only) {
         return new NetworkConfig(
-                listen, announced, bootnodes, addresses, only, mdns, name, software, directory, limits, times);
+                listen, announced, bootnodes, addresses, only, mdns, name, directory, limits, times);
     }
 
     /** With or without peer discovery on the local network. */
     public NetworkConfig withMdns(boolean wanted) {
         return new NetworkConfig(
-                listen, announced, bootnodes, reserved, reservedOnly, wanted, name, software, directory, limits, times);
+                listen, announced, bootnodes, reserved, reservedOnly, wanted, name, directory, limits, times);
     }
 
     /** With another node name, and another program name and version. */
@@ -117,7 +113,6 @@ public record NetworkConfig(
                 reservedOnly,
                 mdns,
                 name,
-                software,
                 Optional.of(kept),
                 limits,
                 times);
@@ -126,13 +121,13 @@ public record NetworkConfig(
     /** With other limits. */
     public NetworkConfig withLimits(Limits others) {
         return new NetworkConfig(
-                listen, announced, bootnodes, reserved, reservedOnly, mdns, name, software, directory, others, times);
+                listen, announced, bootnodes, reserved, reservedOnly, mdns, name, directory, others, times);
     }
 
     /** With other times. */
     public NetworkConfig withTimes(Times others) {
         return new NetworkConfig(
-                listen, announced, bootnodes, reserved, reservedOnly, mdns, name, software, directory, limits, others);
+                listen, announced, bootnodes, reserved, reservedOnly, mdns, name, directory, limits, others);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.ValidatorNames;
@@ -22,6 +23,7 @@ record ConnectedPeers(PeerNetwork network, PeerHeights heights, ValidatorNames n
         return new PeerSummary(
                 peer.id(),
                 peer.address(),
+                BuildInfo.fromUserAgent(peer.software()),
                 peer.inbound(),
                 peer.validator().flatMap(this::memberName),
                 peer.validator(),

@@ -115,6 +115,7 @@ class HealthMonitorTest {
         return new PeerSummary(
                 new PeerId("12D3" + name),
                 "somewhere",
+                Optional.empty(),
                 true,
                 Optional.of(name),
                 HealthFixture.key(name),
@@ -201,6 +202,7 @@ class HealthMonitorTest {
         return new PeerSummary(
                 new PeerId("12D3"),
                 "somewhere",
+                Optional.empty(),
                 true,
                 validator,
                 validator.flatMap(HealthFixture::key),
@@ -279,6 +281,7 @@ class HealthMonitorTest {
         PeerSummary cut = new PeerSummary(
                 new PeerId("12D3"),
                 "somewhere",
+                Optional.empty(),
                 true,
                 Optional.of("charlie"),
                 HealthFixture.key("charlie"),

@@ -30,6 +30,7 @@ class MissingKeyTest {
         PeerSummary peer = new PeerSummary(
                 new PeerId("12D3"),
                 "somewhere",
+                Optional.empty(),
                 true,
                 Optional.of("bob"),
                 Optional.empty(),

@@ -139,6 +139,7 @@ class ValidatorActivityTest {
         return new PeerSummary(
                 new PeerId("12D3" + validator),
                 "somewhere",
+                Optional.empty(),
                 true,
                 Optional.empty(),
                 key(validator),

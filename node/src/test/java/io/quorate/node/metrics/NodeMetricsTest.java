@@ -2,6 +2,7 @@ package io.quorate.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.version.BuildInfo;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.protocol.types.Misbehaviour;
 import java.nio.charset.StandardCharsets;
@@ -179,5 +180,12 @@ class NodeMetricsTest {
         assertThat(check.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(Files.readString(report, StandardCharsets.UTF_8)).isEmpty();
         assertThat(check.exitValue()).isZero();
+    }
+
+    @Test
+    void theBuildIsInTheLabelsOfAGauge() {
+        assertThat(metrics.scrape())
+                .contains("quorate_build_info{commit=\"" + BuildInfo.CURRENT.commit() + "\",version=\""
+                        + BuildInfo.CURRENT.version() + "\"} 1");
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.Chain;
 import io.quorate.chain.state.Space;
 import io.quorate.crypto.hash.Hash;
@@ -376,6 +377,7 @@ public final class FakeNode implements NodeService, BlockStore {
         return List.of(new PeerSummary(
                 new PeerId("12D3peer"),
                 "127.0.0.1:30334",
+                Optional.of(new BuildInfo("0.0.7", "04d68e57a1")),
                 true,
                 Optional.of("bob"),
                 Optional.of(DevelopmentKeys.BOB.validator().publicKey()),

@@ -3,6 +3,7 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
@@ -55,6 +56,9 @@ class GoldenAnswersTest {
 
     /** A proof's siblings, and the other leaf where a key would be. Both depend on random keys. */
     private static final Pattern SIBLINGS = Pattern.compile("\"siblings\":\\[[^]]*](,\"other\":\\{[^}]*})?");
+
+    private static final String BUILD =
+            "\"version\":\"" + BuildInfo.CURRENT.version() + "\",\"commit\":\"" + BuildInfo.CURRENT.commit() + "\"";
 
     private static final String PEER = "12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp";
 
@@ -109,7 +113,7 @@ class GoldenAnswersTest {
                 .body();
         String line =
                 method + " " + params + "\n    " + SIBLINGS.matcher(answer).replaceAll("\"siblings\":[]") + "\n";
-        transcript.append(HEX.matcher(line)
+        transcript.append(HEX.matcher(line.replace(BUILD, "<this build>"))
                 .replaceAll(found -> names.computeIfAbsent(
                         found.group(), hex -> "<" + hex.length() / 2 + " bytes, " + (names.size() + 1) + ">")));
         return answer;

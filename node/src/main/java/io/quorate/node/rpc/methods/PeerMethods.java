@@ -6,6 +6,7 @@ import io.quorate.api.rpc.NodeAnswers.Added;
 import io.quorate.api.rpc.NodeAnswers.Banned;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.PeerIds;
@@ -67,6 +68,8 @@ final class PeerMethods {
         return new Peer(
                 peer.id(),
                 peer.address(),
+                peer.build().map(BuildInfo::version),
+                peer.build().map(BuildInfo::commit),
                 peer.inbound() ? "inbound" : "outbound",
                 peer.validator(),
                 peer.key(),

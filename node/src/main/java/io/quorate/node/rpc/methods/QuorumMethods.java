@@ -11,6 +11,7 @@ import io.quorate.api.rpc.ConsensusAnswers.Quorums;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
@@ -103,6 +104,8 @@ final class QuorumMethods {
                         - snapshot.finalizedRound().view().number()
                 : snapshot.round().view().number();
         return new Health(
+                BuildInfo.CURRENT.version(),
+                BuildInfo.CURRENT.commit(),
                 reason.isEmpty(),
                 reason,
                 health.notReady().isEmpty(),

@@ -38,6 +38,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.time.Duration;
@@ -62,13 +63,13 @@ public final class Chain implements Application {
     public static final String MALFORMED_QUERY = "MALFORMED_QUERY";
 
     /** Refusal: the block's time is after the transaction's expiry. */
-    public static final String EXPIRED = "EXPIRED";
+    public static final String EXPIRED = RefusalCode.EXPIRED.name();
 
     /** Refusal: the expiry lies more than an hour after the block's time. */
-    public static final String EXPIRY_TOO_FAR = "EXPIRY_TOO_FAR";
+    public static final String EXPIRY_TOO_FAR = RefusalCode.EXPIRY_TOO_FAR.name();
 
     /** Refusal: a transaction with this id was executed before, or is in the block twice. */
-    public static final String ALREADY_KNOWN = "ALREADY_KNOWN";
+    public static final String ALREADY_KNOWN = RefusalCode.ALREADY_KNOWN.name();
 
     /** Refusal: a block has more than {@link Application#MAX_ACCUSATIONS} transactions with evidence. */
     public static final String TOO_MANY_ACCUSATIONS = "TOO_MANY_ACCUSATIONS";
@@ -77,13 +78,13 @@ public final class Chain implements Application {
     public static final String BLOCK_WORK_EXCEEDED = "BLOCK_WORK_EXCEEDED";
 
     /** Refusal: the transaction exceeds the maximum length of transactions without evidence. */
-    public static final String TOO_LONG = "TOO_LONG";
+    public static final String TOO_LONG = RefusalCode.TOO_LONG.name();
 
     /** Refusal: this node lacks a module that is in force. */
     public static final String UNSUPPORTED = "UNSUPPORTED";
 
     private static final Refusal INDEX_UNREADABLE = new Refusal(
-            "INTERNAL", "this node cannot read its transaction index: submit the transaction to another node");
+            RefusalCode.INTERNAL.name(), "this node cannot read its transaction index: submit the transaction to another node");
 
     /** How much the clocks of nodes may differ from the time of blocks. */
     private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);

@@ -42,7 +42,7 @@ public final class ChainFailures {
         return reason;
     }
 
-    static FailureReason[] all() {
+    public static FailureReason[] all() {
         return ALL.toArray(FailureReason[]::new);
     }
 }

@@ -211,7 +211,7 @@ public final class ByzantineNode implements Network {
                 NetworkConfig.listeningOn(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[3])))
                         .withBootnodes(List.of(Multiaddr.parse(arguments[5])))
-                        .withNames(keys.id(), "byzantine")
+                        .withName(keys.id())
                         .withDirectory(directory.resolve("net")),
                 MessageCodec.within(Limits.of(scheme)),
                 new LimitTree(Clocks.system()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the JSON-RPC of three nodes as an application developer uses it (ledger.md, JSON-RPC). */
+/** Tests the JSON-RPC of three nodes as an application developer uses it (rpc.md). */
 @TestInstance(Lifecycle.PER_CLASS)
 class HttpTest {
     private TestNetwork testNetwork = new TestNetwork(Path.of(""), "local");

@@ -762,7 +762,7 @@ class LedgerTableTest {
         failures().provoke(code);
     }
 
-    // ---- ledger.md, JSON-RPC: | method | parameters -> result |
+    // ---- rpc.md: | method | parameters -> result |
 
     @Nested
     class MethodRow {
@@ -910,7 +910,7 @@ class LedgerTableTest {
                         .as(results.path(i).toString())
                         .isEqualTo("yes");
             }
-            // ledger.md, JSON-RPC: in one block where they fit
+            // rpc.md: in one block where they fit
             Set<Long> heights = new TreeSet<>();
             for (int i = 0; i < 50; i++) {
                 heights.add(results.path(i).path("height").asLong());

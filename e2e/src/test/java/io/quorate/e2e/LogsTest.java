@@ -3,6 +3,7 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.version.BuildInfo;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ class LogsTest {
                 }
             }
             assertThat(messages).anyMatch(message -> message.contains("on chain dev"));
+            assertThat(messages).contains("quorate " + BuildInfo.CURRENT);
             assertThat(detailed).containsExactly("quorate.consensus");
         }
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * ledger.md, JSON-RPC: tests the circuit breaker on real nodes that lose their quorum. Votes time out with the id of
+ * rpc.md: tests the circuit breaker on real nodes that lose their quorum. Votes time out with the id of
  * their transaction, which may still become final. Then the circuit opens, and when the quorum is back, a probe closes
  * it. The test mostly waits for the circuit.
  */

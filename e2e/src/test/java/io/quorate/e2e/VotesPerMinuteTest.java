@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** ledger.md, JSON-RPC: tests the option {@code --votes-per-minute} on a real node. */
+/** rpc.md: tests the option {@code --votes-per-minute} on a real node. */
 class VotesPerMinuteTest {
     @TempDir
     private Path directory = Path.of("");

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * network.md, Sync: a state from untrusted peers is checked against its root. {@link HistoryIndependenceTest}
+ * network.md, Snapshots: a state from untrusted peers is checked against its root. {@link HistoryIndependenceTest}
  * executes blocks on it.
  */
 class RestoredStateTest {

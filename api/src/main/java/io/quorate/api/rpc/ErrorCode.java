@@ -13,7 +13,7 @@ public enum ErrorCode {
     /** An unexpected exception in the node, which is in its log. */
     INTERNAL_ERROR(-32603, "internal error; see the node's log"),
     /** The transaction is final but failed: {@code data} has the ledger's {@code code}, {@code txId} and {@code height}. */
-    TRANSACTION_FAILED(-32000, "the transaction is final but failed; data.code is the failure code"),
+    TRANSACTION_FAILED(-32000, "the transaction is final but failed; data.code is the failure code, data.txId its id"),
     /** The mempool refused the transaction: {@code data} has {@code code} and {@code txId}. */
     TRANSACTION_REFUSED(-32001, "the mempool rejected the transaction; data.code is the reason"),
     /**
@@ -25,13 +25,14 @@ public enum ErrorCode {
             "timed out waiting for finality; the transaction may still be finalized; data.txId is its"
                     + " id, and data.expiryMillis its expiry if the node signed it"),
     /** The block, transaction, certificate, decision, instance or key does not exist. */
-    NOT_FOUND(-32003, "no such block, transaction, certificate, decision, instance or key"),
+    NOT_FOUND(-32003, "no such block, transaction, certificate, decision, instance or key. If chain.receipt cannot prove"
+ + " a transaction absent, data.code is EXECUTED (in a pruned block), TOO_EARLY or TOO_LATE"),
     /** The instance has reached its votes per minute; {@code data.retryAfterMillis} is the time until its next vote. */
     RATE_LIMITED(-32004, "the instance exceeded its vote rate limit; retry after data.retryAfterMillis"),
     /** The node is overloaded; the client should retry later. */
-    OVERLOADED(-32005, "the node is overloaded; retry later"),
+    OVERLOADED(-32005, "the node is overloaded, or the response is too long; retry later, or ask for less"),
     /** This node's keystore has no key for the instance. Register it here, or vote where it was registered. */
-    NO_INSTANCE_KEY(-32006, "this node has no key for the instance; data.code says whether it is registered elsewhere"),
+    NO_INSTANCE_KEY(-32006, "this node has no key for the instance; data.code is NOT_REGISTERED or NOT_OWNER"),
     /** The caller lacks the method's scope; {@code data.scope} names it. */
     PERMISSION_DENIED(-32007, "permission denied: the caller needs a token with the scope in data.scope"),
     /** A ballot may not be revealed yet; {@code data.waitMillis} is the remaining time. */
@@ -43,7 +44,7 @@ public enum ErrorCode {
     /** This connection, or the node, has reached its maximum number of subscriptions. */
     TOO_MANY_SUBSCRIPTIONS(-32010, "subscription limit of the connection or node reached"),
     /** A disk operation failed; the message says what to do. */
-    STORAGE_FAILED(-32011, "a disk operation failed; see the message for details"),
+    STORAGE_FAILED(-32011, "a disk operation failed, or stored data is damaged; try another node"),
     /** The node lacks a state that is as recent as the read requires. Another node may have one. */
     STALE(-32012, "the node's state is too old for this read; try another node");
 

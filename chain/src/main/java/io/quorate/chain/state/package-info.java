@@ -1,5 +1,5 @@
 /**
- * The ledger's state: an ordered map and the Merkle root over it. See ledger.md, State, receipts, proofs.
+ * The ledger's state: an ordered map and the Merkle root over it. See ledger.md, State.
  *
  * <p>The first byte of a key tells whether the entry is derived or proven (see {@link io.quorate.chain.state.Space}):
  *

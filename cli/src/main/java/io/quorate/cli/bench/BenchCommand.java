@@ -168,7 +168,7 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Finality timeout per transaction. Default: 10s.")
     private String timeout = "";
 
-    @Option(names = "--json", description = "Print the result as JSON.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Option(names = "--out", paramLabel = "FILE", description = "Also write the result to this file as JSON.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate decision}. */
 @Command(
         name = "decision",
-        header = "Show a decision: its rules, its votes, its tally and its result.",
+        header = "Show a decision's rules, votes, tally and result.",
         footer = {"", "Example:", "  quorate decision upgrade-7"})
 public final class DecisionCommand extends ClientCommand<State> {
     @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")

@@ -36,10 +36,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "gate",
         header = "Wait for a decision, and report its outcome in the exit status.",
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {
+            "0:Decided for the expected value.",
+            GateCommand.REJECTED + ":Decided for another value, closed without a result, or not by the policy.",
+            GateCommand.TIMED_OUT + ":Timed out.",
+            GateCommand.FAILED + ":The command failed."
+        },
         description = {
             "%nAnybody may open a decision with any rules, so say whose approval counts with --policy.",
-            "Exit status 0: decided for the expected value. 1: decided for another value, closed"
-                    + " without a result, or not by the policy. 3: timed out. 4: the command failed.",
             "The command also waits for a decision that is not open yet, and retries while no node is" + " reachable.%n"
         },
         sortOptions = false,
@@ -49,9 +54,9 @@ import picocli.CommandLine.Parameters;
             "  quorate gate acme/release-7 --expect approve --policy policy.json --timeout 2h --chain genesis.json"
         })
 public final class GateCommand implements Callable<Integer> {
-    private static final int REJECTED = 1;
-    private static final int TIMED_OUT = 3;
-    private static final int FAILED = 4;
+    static final int REJECTED = 1;
+    static final int TIMED_OUT = 3;
+    static final int FAILED = 4;
     private static final Duration FINAL_POLL_TIMEOUT = Duration.ofSeconds(1);
 
     private final Terminal terminal;
@@ -90,7 +95,7 @@ public final class GateCommand implements Callable<Integer> {
             names = "--chain",
             paramLabel = "GENESIS|NAME",
             description =
-                    "Accept only an outcome that is proven against this genesis. Required with --policy; otherwise the node is trusted without it.")
+                    "Accept only an outcome that is proven against this genesis. Required with --policy. Without it, the node is trusted.")
     private Optional<String> chain = Optional.empty();
 
     @Mixin

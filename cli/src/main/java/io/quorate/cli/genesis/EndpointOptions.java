@@ -39,14 +39,14 @@ final class EndpointOptions {
             names = "--rpc-ports",
             split = ",",
             paramLabel = "PORT",
-            description = "The same for RPC. Default: " + RPC_PORT + ".")
+            description = "RPC ports, like --ports. Default: " + RPC_PORT + ".")
     private List<Integer> rpcPorts = List.of(RPC_PORT);
 
     @Option(
             names = "--prometheus-ports",
             split = ",",
             paramLabel = "PORT",
-            description = "The same for metrics. Default: the first free port from " + PROMETHEUS_PORT + " on.")
+            description = "Metrics ports, like --ports. Default: the first free port from " + PROMETHEUS_PORT + " on.")
     private List<Integer> prometheusPorts = List.of();
 
     /** Where one node listens. */

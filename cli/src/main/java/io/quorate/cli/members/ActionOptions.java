@@ -65,7 +65,7 @@ final class ActionOptions {
             description = "With --replace-owner: also revoke that member's operator, node and instance keys.")
     private boolean revokeKeys;
 
-    @Option(names = "--expel", paramLabel = "NAME", description = "Expel a member, for ever. May be repeated.")
+    @Option(names = "--expel", paramLabel = "NAME", description = "Expel a member permanently. May be repeated.")
     private List<String> expel = List.of();
 
     @Option(

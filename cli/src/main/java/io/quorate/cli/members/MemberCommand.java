@@ -109,7 +109,7 @@ public final class MemberCommand {
 
     @Command(
             name = "revoke-key",
-            header = "Revoke operator, node or instance keys, for ever.",
+            header = "Revoke operator, node or instance keys permanently.",
             footer = {"", "Example:", "  quorate member revoke-key KEY --owner-key owner.json"})
     int revokeKey(
             @Parameters(paramLabel = "KEY", arity = "1..*", description = "A key, as quorate member show prints it.")
@@ -171,7 +171,7 @@ public final class MemberCommand {
                 "  quorate member set-addresses /dns4/node.acme.example/tcp/30333 --owner-key owner.json"
             })
     int setAddresses(
-            @Parameters(paramLabel = "ADDRESS", arity = "1..*", description = "A multiaddr.") List<String> addresses,
+            @Parameters(paramLabel = "ADDRESS", arity = "1..*", description = "Such as /dns4/node.example.org/tcp/30333.") List<String> addresses,
             @Mixin OwnerOptions owner)
             throws InterruptedException {
         for (String address : addresses) {

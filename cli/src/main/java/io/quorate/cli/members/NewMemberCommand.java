@@ -49,7 +49,7 @@ public final class NewMemberCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--name", required = true, paramLabel = "NAME", description = "The member's name, for ever.")
+    @Option(names = "--name", required = true, paramLabel = "NAME", description = "The member's permanent name.")
     private String name = "";
 
     @Option(
@@ -75,7 +75,7 @@ public final class NewMemberCommand implements Callable<Integer> {
     @Mixin
     private final BasePathOption base = new BasePathOption();
 
-    @Option(names = "--passphrase-file", paramLabel = "FILE", description = "The same for the node's keys.")
+    @Option(names = "--passphrase-file", paramLabel = "FILE", description = "File with the passphrase of the node's keys.")
     private Optional<Path> passphraseFile = Optional.empty();
 
     @Option(names = "--no-passphrase", description = "Use unencrypted keys. For development chains only.")

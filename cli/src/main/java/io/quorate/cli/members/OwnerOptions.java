@@ -37,7 +37,7 @@ public final class OwnerOptions {
     @Option(
             names = "--member",
             paramLabel = "NAME",
-            description = "The member that asks. Default: that of the owner key.")
+            description = "The requesting member. Default: that of the owner key.")
     private Optional<String> member = Optional.empty();
 
     @Option(
@@ -55,7 +55,7 @@ public final class OwnerOptions {
     @Option(
             names = "--sequence",
             paramLabel = "N",
-            description = "The request's number, to write several files in advance. Default: the owner's next.")
+            description = "The sequence number, to write several files in advance. Default: the owner's next.")
     private Optional<Long> sequence = Optional.empty();
 
     @Mixin

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** {@code quorate member prove-key}: writes a key's proof of possession on the host that has the key. */
 @Command(
         name = "prove-key",
-        header = "Write the proof that a new key agrees to serve a member. Needs no network.",
+        header = "Write a new key's proof of possession. Needs no network.",
         sortOptions = false,
         description =
                 "%nRun it on the host that has the key. The proof holds no secret: take it to the member's owner.%n",
@@ -65,7 +65,7 @@ final class ProveKeyCommand implements Callable<Integer> {
             description = "The member's owner key, as quorate member show prints it. Not for a new owner key.")
     private Optional<String> owner = Optional.empty();
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "The new file for the proof.")
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
     private Path out = Path.of("");
 
     ProveKeyCommand(Terminal terminal) {

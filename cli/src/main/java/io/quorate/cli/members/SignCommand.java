@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate member sign}: shows an owner request in words, and signs it. It uses no network. */
 @Command(
         name = "sign",
-        header = "Show an owner request in words, and sign it. Needs no network.",
+        header = "Show and sign an owner request. Needs no network.",
         sortOptions = false,
         description =
                 "%nThe words are made from the bytes that are signed. Without a key, the request is only shown.%n",

@@ -63,7 +63,7 @@ final class RunSignerCommand implements Callable<Integer> {
             description = "The port of /metrics and /health. Default: 9715.")
     private int httpPort = 9_715;
 
-    @Option(names = "--prometheus-external", description = "Serve these on all interfaces, not only on loopback.")
+    @Option(names = "--prometheus-external", description = "Serve metrics on all interfaces, not only on loopback.")
     private boolean httpExternal;
 
     @Option(names = "--log-format", paramLabel = "text|json", description = "The log format. Default: text.")

@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
         })
 public final class SignerCommand {
     private static final String KEY_HELP = "The name of the key at this signer.";
-    private static final String OUT_HELP = "The new file for the proof. It holds no secret.";
+    private static final String OUT_HELP = "Output file; must not exist.";
     private static final String ACCOUNT_HELP = "The member's account, as quorate member show --json prints it.";
     private static final Pattern ROUND = Pattern.compile("([0-9]{1,18})/([0-9]{1,18})");
 
@@ -129,7 +129,7 @@ public final class SignerCommand {
 
     @Command(
             name = "prove-rotation",
-            header = "Sign that a key replaces the validator's current one.",
+            header = "Write a proof of possession for key rotate.",
             description = "%nIf the signer holds the old key, that signs too.%n",
             footer = {
                 "",
@@ -165,7 +165,7 @@ public final class SignerCommand {
 
     @Command(
             name = "prove-join",
-            header = "Sign that a key joins the validator set for an account.",
+            header = "Write a proof of possession for validator join.",
             footer = {
                 "",
                 "Example:",
@@ -188,7 +188,7 @@ public final class SignerCommand {
 
     @Command(
             name = "prove-key",
-            header = "Sign that a key serves a member, so that its owner can replace a lost key.",
+            header = "Write a proof of possession for member replace-consensus-key.",
             footer = {
                 "",
                 "Example:",

@@ -133,7 +133,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--governance",
             description =
-                    "With --mix: on a chain of members, pass a proposal of each kind and revoke a key, while Byzantine members try to change what is another's.")
+                    "With --mix: on a chain of members, pass a proposal of each kind and revoke a key, while Byzantine members attempt unauthorized changes.")
     private boolean governance;
 
     @Option(

@@ -51,7 +51,7 @@ public final class KvCommand {
 
     @Command(
             name = "put",
-            header = "Set the value of a key; signed by the node's account, or locally with --key.",
+            header = "Set the value of a key; signed by the node, or locally with --key.",
             footer = {
                 "",
                 "Examples:",

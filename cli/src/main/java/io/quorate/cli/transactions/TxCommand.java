@@ -25,8 +25,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tx",
         header = "Show whether a transaction is executed, pending, expired or unknown.",
-        description = "%nExit status 0: executed, successfully or not. 3: pending. 4: expired; only then is it"
-                + " safe to retry the command that sent it. 5: unknown.%n",
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {
+            "0:Executed, successfully or not.",
+            "3:Pending.",
+            "4:Expired; only then is it safe to retry the command that sent it.",
+            "5:Unknown."
+        },
         sortOptions = false,
         footer = {"", "Example:", "  quorate tx ID --expiry 2026-11-30T21:00:00Z --wait 30s"})
 public final class TxCommand implements Callable<Integer> {

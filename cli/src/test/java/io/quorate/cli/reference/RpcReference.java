@@ -19,6 +19,7 @@ final class RpcReference {
             "Member", "member.get member",
             "Parameters", "chain.parameters current",
             "Proposal", "proposal.get proposal",
+            "Token", "token.create",
             "TransactionStatus", "tx.get",
             "Validator", "consensus.state leader",
             "VoteResult", "system.quorum.vote");
@@ -114,6 +115,7 @@ final class RpcReference {
     private String shape(JsonNode schema) {
         return schema.get("properties").propertyStream()
                 .map(field -> label(schema, field.getKey()) + ": " + type(field.getValue()))
+                .map(field -> field.replaceFirst(": int$", ""))
                 .collect(joining(", ", "{", "}"));
     }
 

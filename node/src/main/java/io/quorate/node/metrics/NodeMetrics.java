@@ -38,7 +38,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
- * All metrics of a node, named as in operations.md, Metrics. Thread-safe. Every method is cheap enough for the replica's thread.
+ * All metrics of a node, whose descriptions become metrics.md. Thread-safe. Every method is cheap enough for the replica's thread.
  */
 public final class NodeMetrics implements AutoCloseable {
     /** Maximum number of series per metric: a series for every validator of the largest set would be too many for a scrape. */
@@ -76,22 +76,22 @@ public final class NodeMetrics implements AutoCloseable {
             "partition.recovery.duration", "Duration of each finality stall of 10 s or more, recorded when it ends");
     private final Timer storageSync = histogram("storage.sync", "Latency of fsync");
 
-    final Counter roundsStarted = counter("consensus.rounds.started", "Rounds that were entered");
+    final Counter roundsStarted = counter("consensus.rounds.started", "Rounds entered");
     final Counter roundsCompleted = counter("consensus.rounds.completed", "Rounds whose block was finalized");
     private final Counter gossipDuplicates =
             counter("gossip.duplicates", "Duplicate votes, certificates and evidence received");
 
     final LabelledCounter invalidProposals =
-            labelled("consensus.invalid.proposals", "Invalid proposals, by proposer", "proposer");
-    final LabelledCounter byzantine = labelled("byzantine.nodes.detected", "Proven Byzantine faults, by type", "reason")
+            labelled("consensus.invalid.proposals", "Invalid proposals, provable or not", "proposer");
+    final LabelledCounter byzantine = labelled("byzantine.nodes.detected", "Proven faults, each counted once: Equivocation, InvalidProposal or Collusion", "reason")
             .startingAtZero(Arrays.stream(Slash.Reason.values())
                     .map(Slash.Reason::label)
                     .toArray(String[]::new));
     final LabelledCounter skippedViews = labelled("consensus.skipped.views", "Nullified views, by leader", "leader");
     final LabelledCounter votesMissing = labelled(
-            "consensus.vote.missing", "Rounds in which a validator's vote was not received, by validator", "validator");
+            "consensus.vote.missing", "Rounds in which a validator's vote was not received", "validator");
     final Counter refusedVotes =
-            counter("consensus.refused.votes", "Votes not signed because they conflict with the signing journal");
+            counter("consensus.refused.votes", "Votes not signed because they conflict with the signing journal: a bug, or a copied base path");
     private final LabelledCounter networkBytes = new LabelledCounter(
             registry,
             "network.bytes",
@@ -103,25 +103,27 @@ public final class NodeMetrics implements AutoCloseable {
                     .map(peerFault -> peerFault.name().toLowerCase(Locale.ROOT))
                     .toArray(String[]::new));
     private final LabelledCounter dropped = labelled(
-                    "messages.dropped", "Inbound messages dropped because a queue was full", "queue")
+                    "messages.dropped", "Inbound messages dropped because a queue was full: verifier or replica", "queue")
             .startingAtZero("verifier", "replica");
     private final LabelledCounter limitsExceeded = new LabelledCounter(
             registry,
             "limit.exceeded",
-            "Times that a scope was refused, paused or evicted, by resource and branch of the tree of limits",
+            "Times that a peer or caller was refused, throttled or evicted by a resource limit",
             List.of("resource", "scope"),
             LABEL_CAP);
     private final LabelledCounter verifications = labelled(
-                    "signature.verifications", "Signatures that were verified, by scheme", "scheme")
+                    "signature.verifications", "Signatures verified", "scheme")
             .startingAtZero("ed25519");
 
     private final AtomicInteger participants = new AtomicInteger();
     private final AtomicLong activePower = new AtomicLong();
     private final MultiGauge signing = MultiGauge.builder("consensus.signing")
-            .description("1 while this validator signs votes; 0 while it does not, with the reason")
+            .description("1 while this validator signs votes, else 0. Reasons: asking, listening (both after a start),"
+ + " silenced, wrong_key, signer_absent, signer_slow, signer_refuses, signer_busy, stopped")
             .register(registry);
     private final MultiGauge silence = MultiGauge.builder("consensus.validator.silence")
-            .description("Time for which a validator has not voted while others did; 0 if it votes")
+            .description("Time for which a validator has not voted while others did; 0 below 15 s or 12 block"
+ + " intervals, and while this node is isolated or behind")
             .baseUnit("seconds")
             .register(registry);
     private final MultiGauge validatorClocks = MultiGauge.builder("validator.clock.offset")
@@ -129,7 +131,7 @@ public final class NodeMetrics implements AutoCloseable {
             .baseUnit("seconds")
             .register(registry);
     private final MultiGauge upgradeTime = MultiGauge.builder("upgrade.time")
-            .description("Unix time after which the scheduled upgrade may begin")
+            .description("Unix time after which the scheduled upgrade may begin; absent without one")
             .baseUnit("seconds")
             .register(registry);
     private final MultiGauge upgradeReady = MultiGauge.builder("upgrade.ready")
@@ -171,8 +173,8 @@ public final class NodeMetrics implements AutoCloseable {
                 "consensus.inactive.validators",
                 "Validators whose leader weight is reduced for missed proposals",
                 levels.inactiveValidators());
-        gauge("mempool.transactions", "Transactions that are pending", levels.mempoolTransactions());
-        bytes("mempool.bytes", "Bytes of the transactions that are pending", levels.mempoolBytes());
+        gauge("mempool.transactions", "Pending transactions", levels.mempoolTransactions());
+        bytes("mempool.bytes", "Size of the pending transactions", levels.mempoolBytes());
         bytes("consensus.memory.usage.bytes", "Java heap in use, of the whole node", levels.memoryBytes());
         bytes(
                 "unverified.bytes",
@@ -186,7 +188,7 @@ public final class NodeMetrics implements AutoCloseable {
     public void showDisk(Supplier<DiskHealth> disk) {
         gauge(
                 "storage.damaged.files",
-                "Files of the database in which damage or an I/O error was found",
+                "Files of the database in which damage or an I/O error was found, up to 16",
                 () -> disk.get().damage().size());
         gauge(
                 "storage.stall.seconds",
@@ -204,11 +206,11 @@ public final class NodeMetrics implements AutoCloseable {
                 .register(registry);
         gauge(
                 "consensus.active.participants",
-                "Validators of the current set whose votes reach this node",
+                "Validators that voted in the last 10 s or three block intervals, or are connected and not silent",
                 participants::get);
         gauge(
                 "consensus.active.power",
-                "Voting power of the validators of the current set whose votes reach this node",
+                "Voting power of the active participants",
                 activePower::get);
         Gauge.builder("clock.offset", () -> clockOffsetSeconds)
                 .description("How far this machine's clock is ahead of most validators'")
@@ -255,7 +257,7 @@ public final class NodeMetrics implements AutoCloseable {
 
     private void peers(String direction, DoubleSupplier value) {
         Gauge.builder("network.peers", value::getAsDouble)
-                .description("Connected peers, by direction")
+                .description("Connected peers; a broken connection counts for up to 20 s")
                 .tag("direction", direction)
                 .register(registry);
     }

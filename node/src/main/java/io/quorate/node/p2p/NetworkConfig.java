@@ -97,10 +97,10 @@ public record NetworkConfig(
                 listen, announced, bootnodes, reserved, reservedOnly, wanted, name, directory, limits, times);
     }
 
-    /** With another node name, and another program name and version. */
-    public NetworkConfig withNames(String node, String program) {
+    /** With another node name. */
+    public NetworkConfig withName(String node) {
         return new NetworkConfig(
-                listen, announced, bootnodes, reserved, reservedOnly, mdns, node, program, directory, limits, times);
+                listen, announced, bootnodes, reserved, reservedOnly, mdns, node, directory, limits, times);
     }
 
     /** With a directory for known peers and bans; it is created if missing. */

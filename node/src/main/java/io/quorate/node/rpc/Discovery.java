@@ -27,7 +27,7 @@ public final class Discovery {
         List<RpcMethod> all = new ArrayList<>(methods);
         RpcMethod discover = new RpcMethod(
                 "rpc.discover",
-                "Returns this OpenRPC document: every method with its parameters, result and errors.",
+                "The OpenRPC document of all methods.",
                 List.of(),
                 Json.object().put("$ref", META_SCHEMA),
                 List.of(),

@@ -37,7 +37,7 @@ final class PeerNetworks {
                             addresses(config.network().reserved()),
                             config.network().reservedOnly())
                     .withMdns(config.network().mdns())
-                    .withNames(config.identity().name(), "quorate")
+                    .withName(config.identity().name())
                     .withDirectory(config.storage().basePath().resolve("net"));
             NodeKey nodeKey = NodeKey.of(keys.node().seed());
             PeerNetwork network = new PeerNetwork(

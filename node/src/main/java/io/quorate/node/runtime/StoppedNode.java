@@ -42,6 +42,7 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.BasePath;
@@ -162,7 +163,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
 
     @Override
     public List<CompletableFuture<Optional<Refusal>>> submit(List<Transaction> transactions) {
-        Refusal refusal = new Refusal("STOPPED", STOPPED);
+        Refusal refusal = new Refusal(RefusalCode.STOPPED.name(), STOPPED);
         return transactions.stream()
                 .map(transaction -> CompletableFuture.completedFuture(Optional.of(refusal)))
                 .toList();

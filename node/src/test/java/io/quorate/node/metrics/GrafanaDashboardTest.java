@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.quorate.node.health.NodeSigning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -23,16 +20,9 @@ class GrafanaDashboardTest {
     private static final Set<String> ABSENT_BEFORE_FIRST_GC = Set.of("jvm_gc_pause_seconds_sum");
 
     private static Set<String> existing() {
-        try (NodeMetrics metrics = MetricsFixture.metrics()) {
-            metrics.validatorKnown("alice");
-            metrics.networkBytes("in", "vote", 100);
-            metrics.signing(NodeSigning.SIGNING);
-            metrics.silence(Map.of("alice", Duration.ZERO));
-            metrics.validatorClocks(Map.of("alice", Duration.ZERO));
-            Set<String> names = MetricsFixture.names(metrics.scrape());
-            names.addAll(ABSENT_BEFORE_FIRST_GC);
-            return names;
-        }
+        Set<String> names = MetricsFixture.names(MetricsFixture.scrapeOfAll());
+        names.addAll(ABSENT_BEFORE_FIRST_GC);
+        return names;
     }
 
     private static Set<String> used(String expression) {

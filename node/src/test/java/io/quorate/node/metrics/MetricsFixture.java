@@ -1,12 +1,24 @@
 package io.quorate.node.metrics;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.NodeSigning;
+import io.quorate.node.rpc.RpcHarness;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** Creates metrics whose gauges are constant. */
-final class MetricsFixture {
+public final class MetricsFixture {
+    private static final String UPGRADE = "{\"proposal\":\"" + "00".repeat(32) + "\"," + """
+            "name": "two", "timeMillis": 1, "protocolVersion": 2, "modules": [],
+            "ready": {"given": [], "missing": [{"member": "alice", "power": 1}], "power": 0, "quorumPower": 1}}
+            """;
+
     private MetricsFixture() {}
 
     static NodeMetrics metrics() {
@@ -26,6 +38,20 @@ final class MetricsFixture {
                 () -> 0));
         metrics.showDisk(() -> DiskHealth.GOOD);
         return metrics;
+    }
+
+    /** A scrape in which each labelled metric has a series, as one without series is not exported. */
+    public static String scrapeOfAll() {
+        try (NodeMetrics metrics = metrics()) {
+            metrics.validatorKnown("alice");
+            metrics.networkBytes("in", "vote", 100);
+            metrics.invalidProposals.add(1, "alice");
+            metrics.signing(NodeSigning.ASKING);
+            metrics.silence(Map.of("alice", Duration.ZERO));
+            metrics.validatorClocks(Map.of("alice", Duration.ZERO));
+            metrics.upgrade(Optional.of(Json.parse(RpcHarness.parse(UPGRADE), Upgrade.class)));
+            return metrics.scrape();
+        }
     }
 
     /** The names of all metrics and of their samples, such as {@code ..._count}. */

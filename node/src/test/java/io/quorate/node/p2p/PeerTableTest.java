@@ -25,7 +25,7 @@ class PeerTableTest {
     private final NetworkConfig config = TestPeer.config(1);
     private final PeerTable peerTable = new PeerTable(OWN.peerId(), config);
 
-    /** network.md, Slots. Otherwise a few silent connections would keep every new node of their provider away. */
+    /** network.md, Discovery. Otherwise a few silent connections would keep every new node of their provider away. */
     @Test
     void aNewcomerReplacesAConnectionOfTheHostWithTheMost() {
         int slots = config.limits().inbound();

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code rpc.discover}: an OpenRPC document of all methods (ledger.md, JSON-RPC). */
+/** {@code rpc.discover}: an OpenRPC document of all methods (rpc.md). */
 class DiscoveryTest {
     @TempDir
     Path directory;
@@ -38,7 +38,7 @@ class DiscoveryTest {
         }
     }
 
-    /** ledger.md, JSON-RPC: the table of methods. */
+    /** rpc.md: the table of methods. */
     @Test
     void everyMethodOfTheTableExists() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
@@ -155,7 +155,7 @@ class DiscoveryTest {
         }
     }
 
-    /** ledger.md, JSON-RPC: the response of any method may be too long and is then replaced by this error. */
+    /** rpc.md: the response of any method may be too long and is then replaced by this error. */
     @Test
     void everyMethodDeclaresTheErrorOverloadedOnce() {
         try (RpcHarness rpc = new RpcHarness(directory)) {

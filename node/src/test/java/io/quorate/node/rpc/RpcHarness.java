@@ -199,7 +199,7 @@ public final class RpcHarness implements AutoCloseable {
         return answer.get("error");
     }
 
-    static JsonNode parse(String json) {
+    public static JsonNode parse(String json) {
         try {
             return JSON.readTree(json);
         } catch (IOException e) {

@@ -47,7 +47,7 @@ class SignedCallsTest {
         }
     }
 
-    /** ledger.md, JSON-RPC: after the timeout, the client can wait further with the transaction's id. */
+    /** rpc.md: after the timeout, the client can wait further with the transaction's id. */
     @Test
     void aVoteThatIsNotFinalInTimeCanBeFoundLaterByItsId() {
         try (RpcHarness rpc = new RpcHarness(directory, TIMEOUT_1_S).withLedger()) {
@@ -74,7 +74,7 @@ class SignedCallsTest {
         }
     }
 
-    /** ledger.md, JSON-RPC: 5 s, unless configured otherwise. */
+    /** rpc.md: 5 s, unless configured otherwise. */
     @Test
     void aCallWaitsFiveSecondsByDefault() {
         assertThat(RpcHarness.defaults().calls().finality()).isEqualTo(Duration.ofSeconds(5));
@@ -142,7 +142,7 @@ class SignedCallsTest {
         }
     }
 
-    /** ledger.md, JSON-RPC: {@code --votes-per-minute}. */
+    /** rpc.md: {@code --votes-per-minute}. */
     @Test
     void theRateLimitOfVotesIsConfigurable() {
         RpcConfig usual = RpcHarness.defaults();
@@ -404,7 +404,7 @@ class SignedCallsTest {
         }
     }
 
-    /** ledger.md, JSON-RPC: a vote's timeout starts when it is sent, since loading the keys may take longer. */
+    /** rpc.md: a vote's timeout starts when it is sent, since loading the keys may take longer. */
     @Test
     void theVotesOfABatchAreSentAfterAllKeysAreLoaded() {
         FakeNode chain = new FakeNode();
@@ -440,7 +440,7 @@ class SignedCallsTest {
         }
     }
 
-    /** ledger.md, JSON-RPC: five failed calls in a row open the circuit, and a batch is one call. */
+    /** rpc.md: five failed calls in a row open the circuit, and a batch is one call. */
     @Test
     void theCircuitCountsABatchAsOneCall() {
         try (RpcHarness rpc = new RpcHarness(directory).withLedger()) {

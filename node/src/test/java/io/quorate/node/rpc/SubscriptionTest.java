@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** JSON-RPC over WebSocket at {@code /} (ledger.md, JSON-RPC; operations.md, HTTP). */
+/** JSON-RPC over WebSocket at {@code /} (rpc.md; operations.md, HTTP). */
 class SubscriptionTest {
     @TempDir
     Path directory;

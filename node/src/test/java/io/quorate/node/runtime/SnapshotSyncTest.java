@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** network.md, Sync: a new node starts from a snapshot, of its peers or in a file, and follows the chain from there. */
+/** network.md, Snapshots: a new node starts from a snapshot, of its peers or in a file, and follows the chain from there. */
 class SnapshotSyncTest {
     private static final int INTERVAL = 5;
     private static final int BLOCKS = 12;

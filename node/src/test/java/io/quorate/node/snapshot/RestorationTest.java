@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** network.md, Sync: a snapshot is verified part by part, and an interrupted transfer goes on. */
+/** network.md, Snapshots: a snapshot is verified part by part, and an interrupted transfer goes on. */
 class RestorationTest {
     private static final SignatureScheme SCHEME = SnapshotSample.SCHEME;
     private static final Height HEIGHT = SnapshotSample.HEIGHT;

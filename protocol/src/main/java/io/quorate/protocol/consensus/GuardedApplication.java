@@ -9,6 +9,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * Storage failures are passed through.
  */
 public record GuardedApplication(Application application) implements Application {
-    private static final String INTERNAL = "INTERNAL";
+    private static final String INTERNAL = RefusalCode.INTERNAL.name();
 
     @Override
     public Execution genesis(Genesis genesis) {

@@ -1,5 +1,7 @@
 package io.quorate.protocol.mempool;
 
+import io.quorate.protocol.types.RefusalCode;
+
 /** The result of adding a transaction to a mempool. */
 public sealed interface Admission {
     /** The transaction was added. */
@@ -11,9 +13,9 @@ public sealed interface Admission {
     /** The transaction was refused: a stable code, and a message for people. */
     record Refused(String code, String message) implements Admission {
         /** The code if the mempool is full. */
-        public static final String MEMPOOL_FULL = "MEMPOOL_FULL";
+        public static final String MEMPOOL_FULL = RefusalCode.MEMPOOL_FULL.name();
 
         /** The code if the sender has too many pending transactions. */
-        public static final String SENDER_SHARE = "SENDER_SHARE";
+        public static final String SENDER_SHARE = RefusalCode.SENDER_SHARE.name();
     }
 }

@@ -37,7 +37,7 @@ record Trust(Height height, Epoch epoch, ValidatorSet set, Hash next) {
      * @param signers the members of {@code own} that signed the finalization
      */
     boolean reaches(BlockHeader header, ValidatorSet own, Signers signers) {
-        // ledger.md, State, receipts, proofs: a set that was named, or a quorum of the one trusted, by its keys and
+        // receipts.md: a set that was named, or a quorum of the one trusted, by its keys and
         // powers
         return isNamed(header) || trustedPower(own, signers).isQuorumOf(set.total());
     }

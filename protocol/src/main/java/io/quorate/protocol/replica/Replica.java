@@ -33,6 +33,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Subject;
@@ -56,9 +57,6 @@ import java.util.function.Supplier;
  * sent. An exception in a step is fatal: the replica must not be used any more.
  */
 public final class Replica implements Ingress.Knowledge {
-    /** The code with which a replica refuses transactions of clients while it lacks an upgrade. */
-    private static final String UPGRADE_REQUIRED = "UPGRADE_REQUIRED";
-
     private static final Duration TICK = Duration.ofMillis(250);
     private static final int TICKS_PER_SECOND = 4;
     private static final int STANDSTILL_TICKS = 10 * TICKS_PER_SECOND;
@@ -596,7 +594,7 @@ public final class Replica implements Ingress.Knowledge {
         for (Verified<Transaction> transaction : transactions) {
             Optional<Application.Refusal> refusal = effects.rules()
                     .unsupported()
-                    .map(reason -> new Application.Refusal(UPGRADE_REQUIRED, reason))
+                    .map(reason -> new Application.Refusal(RefusalCode.UPGRADE_REQUIRED.name(), reason))
                     .or(() -> pool.add(transaction, Optional.empty(), consensus.state(), now));
             outbox.afterStep(
                     () -> replicaPorts.observer().submitted(transaction.value().id(), refusal));

@@ -16,6 +16,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -88,7 +89,7 @@ final class TransactionPool {
             return Optional.empty();
         }
         if (banned.containsKey(transaction.id())) {
-            return Optional.of(new Refusal("INTERNAL", "a block with it could not be executed"));
+            return Optional.of(new Refusal(RefusalCode.INTERNAL.name(), "a block with it could not be executed"));
         }
         BlockTime last = state.head().header().time();
         // A peer that is ahead may send a transaction that is refused here only for now. It will send it again

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A peer's claimed height only decides what it is asked for, and a peer that makes no progress is replaced:
- * network.md, Sync.
+ * network.md, Catch-up.
  */
 class CatchUpTest {
     private static final PeerId A = new PeerId("a");

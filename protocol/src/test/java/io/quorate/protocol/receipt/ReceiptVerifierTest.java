@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests what a receipt proves, and that forged receipts are refused: ledger.md, State, receipts, proofs. */
+/** Tests what a receipt proves, and that forged receipts are refused: receipts.md. */
 class ReceiptVerifierTest {
     /** Each epoch replaces one of four validators, so the fifth epoch has none of the first. */
     private static final EpochChain CHAIN = new EpochChain(

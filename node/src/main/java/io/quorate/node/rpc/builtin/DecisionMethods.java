@@ -192,8 +192,7 @@ final class DecisionMethods {
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.STALE},
             signed = true,
             scope = Scope.VOTE)
-    @Doc("Submits an instance's commitment in a secret ballot, signed with the key that this node created for"
-            + " it; returns the decision. Compute the commitment yourself, and keep the value and the nonce until"
+    @Doc("Submits an instance's commitment in a secret ballot, signed by this node; returns the decision. Compute the commitment yourself, and keep the value and the nonce until"
             + " the commit deadline has passed.")
     CompletableFuture<RpcAnswer<Changed>> commit(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
@@ -220,8 +219,7 @@ final class DecisionMethods {
             },
             signed = true,
             scope = Scope.VOTE)
-    @Doc("Reveals an instance's vote in a secret ballot, signed with the key that this node created for it; refused"
-            + " until a block at or after the commit deadline is final.")
+    @Doc("Reveals an instance's vote in a secret ballot, signed by this node; refused until a block at or after the commit deadline is final here.")
     CompletableFuture<RpcAnswer<Changed>> reveal(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,

@@ -74,7 +74,7 @@ final class VoteMethods {
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY},
             signed = true,
             scope = Scope.VOTE)
-    @Doc("Casts an instance's vote on a decision, signed with the key that this node created for it.")
+    @Doc("Casts an instance's vote on a decision, signed by this node.")
     CompletableFuture<RpcAnswer<Voted>> vote(Ballot ballot) throws RpcException {
         return calls.send(List.of(prepare(ballot)))
                 .thenApply(outcomes -> outcomes.get(0) instanceof CircuitOpen

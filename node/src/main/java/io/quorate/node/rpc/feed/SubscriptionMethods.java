@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** The methods {@code subscribe} and {@code unsubscribe} (ledger.md, JSON-RPC). */
+/** The methods {@code subscribe} and {@code unsubscribe} (rpc.md). */
 public final class SubscriptionMethods {
     private final Feed feed;
     private final UnaryOperator<String> fullName;

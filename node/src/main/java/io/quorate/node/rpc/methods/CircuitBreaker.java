@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Rejects votes at once while the node cannot process them (ledger.md, JSON-RPC). Five consecutive server-side failures
+ * Rejects votes at once while the node cannot process them (rpc.md). Five consecutive server-side failures
  * open the breaker for 30 s. Then one call is let through as a probe, which closes the breaker or opens it again.
  * Thread-safe.
  */

@@ -191,7 +191,7 @@ record GovernanceMethods(NodeService node, StateReads reads) {
     }
 
     @RpcFunction(value = "chain.upgrade", scope = Scope.READ, errors = ErrorCode.STALE)
-    @Doc("The scheduled upgrade with who is ready for it.")
+    @Doc("The scheduled upgrade, and which members are ready.")
     CompletableFuture<RpcAnswer<Upgrades>> upgrade(ReadOptions options, Arguments call) {
         return reads.read(
                 options,

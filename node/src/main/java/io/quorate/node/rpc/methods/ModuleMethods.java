@@ -46,7 +46,7 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
     }
 
     @RpcFunction(value = "module.call", signed = true, scope = Scope.ADMIN)
-    @Doc("Calls a module, signed by this node's account, and returns when the call is final.")
+    @Doc("Calls a module, signed by this node, and returns when the call is final.")
     CompletableFuture<RpcAnswer<ModuleAnswers.Called>> call(
             @Doc("the module's name") String module, @Doc("its call message") JsonNode call) throws RpcException {
         if (module.equals(StakingOperation.MODULE) || module.equals(SubmitEvidence.MODULE)) {

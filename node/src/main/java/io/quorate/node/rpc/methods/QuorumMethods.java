@@ -46,7 +46,7 @@ final class QuorumMethods {
     }
 
     @RpcFunction(value = "consensus.quorum", scope = Scope.READ)
-    @Doc("The quorum calculator: for a number of nodes with equal power, how many make a quorum and how many may fail.")
+    @Doc("For a number of nodes with equal power, how many make a quorum and how many may fail.")
     Quorums quorum(
             @Doc("number of nodes")
                     @Values(min = 1, max = MAX_NODES, fallback = "the size of the current validator set")

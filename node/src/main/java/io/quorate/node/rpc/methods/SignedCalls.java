@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Sends operations that the node signs, each as one transaction, and answers when they are final (ledger.md, JSON-RPC). The
+ * Sends operations that the node signs, each as one transaction, and answers when they are final (rpc.md). The
  * operations of one call are admitted by the {@link CircuitBreaker} and submitted together.
  */
 public final class SignedCalls {
@@ -130,7 +130,7 @@ public final class SignedCalls {
             return Optional.of(failed);
         }
         if (!admitted) {
-            // ledger.md, JSON-RPC: answered at once, and not counted in the instance's rate
+            // rpc.md: answered at once, and not counted in the instance's rate
             return Optional.of(new CircuitOpen());
         }
         return ((Ready) operation).instance().flatMap(instance -> {

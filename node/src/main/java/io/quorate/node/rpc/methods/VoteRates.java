@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the votes of each instance in any minute (ledger.md, JSON-RPC). Tracks at most {@link #MAX_INSTANCES} instances and evicts
+ * Limits the votes of each instance in any minute (rpc.md). Tracks at most {@link #MAX_INSTANCES} instances and evicts
  * the one that voted longest ago. Thread-safe.
  */
 final class VoteRates {

@@ -1,5 +1,5 @@
 /**
- * The RPC methods of ledger.md, JSON-RPC: queries of consensus snapshots and final blocks, and transactions signed by clients or
+ * The RPC methods of rpc.md: queries of consensus snapshots and final blocks, and transactions signed by clients or
  * by the node.
  *
  * <pre>

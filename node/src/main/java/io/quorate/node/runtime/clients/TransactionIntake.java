@@ -8,6 +8,7 @@ import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
@@ -30,16 +31,16 @@ import org.slf4j.LoggerFactory;
 public final class TransactionIntake implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionIntake.class);
     private static final int MAX_WAITING = 32_768;
-    private static final Refusal OVERLOADED = new Refusal("OVERLOADED", "the node is overloaded: retry shortly");
+    private static final Refusal OVERLOADED = new Refusal(RefusalCode.OVERLOADED.name(), "the node is overloaded: retry shortly");
 
     private static final Refusal VERIFICATION_FAILED = new Refusal(
-            "UNCHECKED", "internal error while verifying the transaction (see the node's log): try another node");
+            RefusalCode.UNCHECKED.name(), "internal error while verifying the transaction (see the node's log): try another node");
 
     private static final Refusal FULL = new Refusal(
             Admission.Refused.MEMPOOL_FULL, "the backlog of pending transactions is full: retry in a few seconds");
 
     private static final Refusal LEFT_BEHIND = new Refusal(
-            "LEFT_BEHIND",
+            RefusalCode.LEFT_BEHIND.name(),
             "this node is left behind, and would not see the transaction become final: use another node; "
                     + "quorate diagnose says how to fix this one");
 

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** consensus.md, Invariants: a transaction that was acknowledged to a client survives a crash. */
+/** consensus.md, Persist before send: a transaction that was acknowledged to a client survives a crash. */
 class FinalityWaitersTest {
     private static final Transaction TRANSACTION = transaction();
     private static final Block BLOCK = block();

@@ -1,0 +1,28 @@
+package io.quorate.protocol.types;
+
+/** Why a node refuses a transaction, whichever modules it calls. Clients match on the names, which never change. */
+public enum RefusalCode {
+    EXPIRED("its expiry has passed"),
+    EXPIRY_TOO_FAR("its expiry is more than an hour ahead"),
+    ALREADY_KNOWN("it has executed before"),
+    TOO_LONG("it exceeds the size limit; split it"),
+    MEMPOOL_FULL("the mempool is full, or its backlog exceeds two seconds of throughput; retry in a few seconds"),
+    SENDER_SHARE("the sender has too many pending transactions; wait until some are final"),
+    OVERLOADED("the node is overloaded; retry shortly"),
+    LEFT_BEHIND("the node cannot catch up; use another node"),
+    UPGRADE_REQUIRED("the node lacks an upgrade; use another node"),
+    STOPPED("the node has stopped; use another node"),
+    UNCHECKED("verifying it caused an internal error; use another node"),
+    INTERNAL("checking or executing it caused an internal error; see the node's log");
+
+    private final String meaning;
+
+    RefusalCode(String meaning) {
+        this.meaning = meaning;
+    }
+
+    /** The cause, and what the sender can do. */
+    public String meaning() {
+        return meaning;
+    }
+}

@@ -66,7 +66,7 @@ public final class RegisterCommand extends ClientCommand<Registered> {
     @Option(
             names = "--proof",
             paramLabel = "FILE",
-            description = "Register somebody else's key, by the file of quorate member prove-key --role instance.")
+            description = "Register an external key, proven by quorate member prove-key --role instance.")
     private Optional<Path> proofFile = Optional.empty();
 
     @Mixin

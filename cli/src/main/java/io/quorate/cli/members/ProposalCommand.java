@@ -127,7 +127,7 @@ public final class ProposalCommand {
 
     @Command(
             name = "show",
-            header = "Show all that a proposal does, who has approved it, and who is missing.",
+            header = "Show a proposal's actions and approvals.",
             footer = {"", "Example:", "  quorate proposal show ID"})
     int show(
             @Parameters(paramLabel = "ID", description = ID_HELP) String id,
@@ -151,7 +151,7 @@ public final class ProposalCommand {
                             names = "--offset",
                             defaultValue = "0",
                             paramLabel = "N",
-                            description = "Skip so many. A page has " + PAGE + ".")
+                            description = "Skip N proposals. A page has " + PAGE + ".")
                     int offset,
             @Mixin ClientOptions node,
             @Mixin ConsistencyOptions consistency)

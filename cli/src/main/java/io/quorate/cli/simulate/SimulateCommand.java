@@ -169,7 +169,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--html", paramLabel = "FILE", description = "Write a space-time diagram of the rounds as HTML.")
     private Optional<Path> html = Optional.empty();
 
-    @Option(names = "--live", description = "Slow down the output to show each round as it happens.")
+    @Option(names = "--live", description = "Show each round as it happens.")
     private boolean live;
 
     @Option(names = "--json", description = "Print JSON.")

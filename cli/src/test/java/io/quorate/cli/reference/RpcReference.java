@@ -71,7 +71,7 @@ final class RpcReference {
                 .collect(joining());
         return Markdown.paragraphs(
                 "### " + method.get("name").asText(),
-                Markdown.text(method.get("summary").asText()) + " Scope: `" + scope + "`.",
+                Markdown.text(method.get("summary").asText()) + (scope.equals("read") ? "" : " Scope: `" + scope + "`."),
                 Markdown.block("(" + String.join(", ", names) + "): " + type(method.at("/result/schema"))),
                 String.join("\n", own));
     }

@@ -119,7 +119,7 @@ final class DecisionMethods {
     private record Group(@Values(min = 1) List<InstanceId> instances) {}
 
     @RpcFunction(value = "system.quorum.open", errors = ErrorCode.STALE, signed = true, scope = Scope.ADMIN)
-    @Doc("Opens a decision with explicit rules, signed by this node's operator key; returns the decision.")
+    @Doc("Opens a decision with explicit rules, signed by this node's operator key.")
     CompletableFuture<RpcAnswer<Changed>> open(Opening opening, Arguments call) throws RpcException {
         if (opening.instances().isPresent() && opening.totalInstances().isPresent()) {
             throw Arguments.invalid("totalInstances", "cannot be combined with instances");
@@ -192,7 +192,7 @@ final class DecisionMethods {
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.STALE},
             signed = true,
             scope = Scope.VOTE)
-    @Doc("Submits an instance's commitment in a secret ballot, signed by this node; returns the decision. Compute the commitment yourself, and keep the value and the nonce until"
+    @Doc("Submits an instance's commitment in a secret ballot, signed by this node. Compute the commitment yourself, and keep the value and the nonce until"
             + " the commit deadline has passed.")
     CompletableFuture<RpcAnswer<Changed>> commit(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,

@@ -53,11 +53,10 @@ final class ArchiveMethods {
     }
 
     @RpcFunction(value = "consensus.certificates", scope = Scope.READ)
-    @Doc("The certificates of all kinds that this node has stored for the last 24 hours of block time, starting"
-            + " with a given round. Used by quorate forensics.")
+    @Doc("This node's certificates of the last 24 hours, from a given round.")
     Certificates certificates(
-            @Doc("epoch of the first round to return") @Values(min = 0, fallback = "0") long epoch,
-            @Doc("view of the first round to return") @Values(min = 0, fallback = "0") long view,
+            @Doc("epoch of the first round") @Values(min = 0, fallback = "0") long epoch,
+            @Doc("view of the first round") @Values(min = 0, fallback = "0") long view,
             @Doc("maximum number of certificates, up to " + MAX_CERTIFICATES + "; fewer if they are long")
                     @Values(min = 1, max = MAX_CERTIFICATES, fallback = "" + MAX_CERTIFICATES)
                     int limit) {

@@ -39,7 +39,7 @@ final class ChainMethods {
     }
 
     @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
-    @Doc("The header of the highest finalized block, and the lowest height from which all blocks are stored.")
+    @Doc("The latest final header, and the height from which all blocks are stored.")
     Head head() throws RpcException {
         return new Head(
                 Header.of(orNotFound(node.durable(), node.blocks()::header)),
@@ -47,7 +47,7 @@ final class ChainMethods {
     }
 
     @RpcFunction(value = "chain.block", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
-    @Doc("A finalized block, by its height or its id (exactly one of them).")
+    @Doc("A finalized block, by either height or id.")
     BlockPage block(
             @Doc("the block's height, from 0") @Values(min = 0) Optional<Height> height,
             @Doc("the block's id") Optional<BlockId> id,
@@ -106,7 +106,7 @@ final class ChainMethods {
 
     @RpcFunction(value = "chain.certificate", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
     @Doc("The certificate that proves a block final: its own finalization, or else that of its next certified"
-            + " descendant. By the block's height or its id (exactly one of them).")
+            + " descendant. Give either height or id.")
     Finalization certificate(
             @Doc("the block's height, from 1") @Values(min = 1, max = Long.MAX_VALUE - MAX_DESCENDANTS)
                     Optional<Height> height,

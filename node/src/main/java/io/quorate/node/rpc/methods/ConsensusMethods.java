@@ -40,7 +40,7 @@ final class ConsensusMethods {
     }
 
     @RpcFunction(value = "consensus.state", scope = Scope.READ)
-    @Doc("The state of consensus: the current round, the validators that have voted in it, and what it waits for.")
+    @Doc("The current round, its votes, and what it waits for.")
     ConsensusReport state() {
         ReplicaSnapshot snapshot = node.consensus();
         ValidatorSet set = snapshot.epoch().set();
@@ -95,7 +95,7 @@ final class ConsensusMethods {
     }
 
     @RpcFunction(value = "consensus.validators", scope = Scope.READ)
-    @Doc("The validator set of the current epoch, with the stake and status of its members.")
+    @Doc("The current validator set; reputation and age are in basis points.")
     Validators validators() {
         ReplicaSnapshot snapshot = node.consensus();
         // consistency.md, Diagnostics

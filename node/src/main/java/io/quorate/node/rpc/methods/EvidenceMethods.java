@@ -34,14 +34,14 @@ final class EvidenceMethods {
     }
 
     @RpcFunction(value = "consensus.evidence", scope = Scope.READ)
-    @Doc("Evidence of validator misbehaviour that is not on chain yet, and the penalties on chain.")
+    @Doc("Pending evidence of misbehaviour, and the penalties on chain.")
     Faults evidence(
             @Doc("the first penalty to list, newest first") @Values(min = 0, max = Integer.MAX_VALUE, fallback = "0")
                     int offset,
             @Doc("how many penalties to list, at most " + ChainQueries.MAX_PAGE)
                     @Values(min = 0, max = ChainQueries.MAX_PAGE, fallback = "" + ChainQueries.MAX_PAGE)
                     int limit,
-            @Doc("whether to return the evidence of penalties, which is read from their blocks")
+            @Doc("whether to include the evidence of penalties")
                     @Values(fallback = "false")
                     boolean proofs) {
         ReplicaSnapshot now = node.consensus();

@@ -72,7 +72,7 @@ record GovernanceMethods(NodeService node, StateReads reads) {
             value = "proposal.get",
             scope = Scope.READ,
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
-    @Doc("A proposal with its content, who has approved it, and who is missing.")
+    @Doc("A proposal with its content and approvals.")
     CompletableFuture<RpcAnswer<ProposalDetails>> get(
             @Doc("the proposal's id") Hash id, ReadOptions options, Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {

@@ -55,7 +55,7 @@ final class OwnerRequestMethods {
 
     @RpcFunction(value = "member.submit", scope = Scope.SUBMIT, signed = true)
     @Doc(
-            "Submits a request that a member's owner has signed, and returns when it is final. The parameters are the content of the file that quorate member sign writes.")
+            "Submits a request that a member's owner has signed, and returns when it is final. The parameters come from quorate member sign.")
     CompletableFuture<RpcAnswer<Executed>> submit(
             @Doc("an encoded quorate.governance.OwnerRequest") @Values(max = MAX_REQUEST_BYTES) Bytes request,
             @Doc("the whole owner key") PublicKey ownerKey,

@@ -66,8 +66,7 @@ final class QuorumMethods {
     }
 
     @RpcFunction(value = "consensus.health", scope = Scope.READ)
-    @Doc("Whether blocks are being finalized; if not, what the node is waiting for, and which validators are"
-            + " disconnected, are not voting or have clock skew.")
+    @Doc("The node's version, whether blocks are being finalized, and which validators have problems.")
     Health health() {
         NodeHealth health = node.health();
         ReplicaSnapshot snapshot = health.replica();

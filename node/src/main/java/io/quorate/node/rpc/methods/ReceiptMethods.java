@@ -217,7 +217,7 @@ final class ReceiptMethods {
             value = "kv.prove",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
             scope = Scope.READ)
-    @Doc("Proves the entry of a key, or that there is none, against the state root in a final block's header."
+    @Doc("Proves a key's entry or absence against a header's state root."
             + " chain.receipt also proves that the header is final.")
     CompletableFuture<RpcAnswer<KeyProof>> prove(
             @Doc("the key, up to 256 bytes of UTF-8") @Values(min = 1, max = 256) String key,

@@ -29,8 +29,7 @@ final class RecentMethods {
     }
 
     @RpcFunction(value = "consensus.recent", scope = Scope.READ)
-    @Doc("Recent events by this node's clock: the blocks that became final, and the last rounds with their votes in"
-            + " order of arrival. Other nodes may have seen another order.")
+    @Doc("Recent blocks, rounds and votes, in the order and at the times that this node saw them.")
     Recent recent(
             @Doc("the first block to return; the last few hundred are available") @Values(min = 0, fallback = "0")
                     long fromHeight,

@@ -34,16 +34,14 @@ final class StorageMethods {
     }
 
     @RpcFunction(value = "node.snapshot", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
-    @Doc("Copies the chain and its state on this node's disk while the node keeps running. The copy is a base path"
-            + " to start another node from; it has no keys and no signing journal. The newest " + Snapshots.KEPT
+    @Doc("Copies the running node's database into a new base path, without keys or signing journal. The newest " + Snapshots.KEPT
             + " are kept.")
     CompletableFuture<RpcAnswer<Snapshot>> snapshot() {
         return answer(node.takeSnapshot(), StorageMethods::snapshotOf);
     }
 
     @RpcFunction(value = "node.prune", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
-    @Doc("Prunes old blocks from this node's disk, with their transactions and results. The state stays, and"
-            + " so does each epoch's last block, so that receipts of the current state still verify from genesis."
+    @Doc("Deletes old blocks with their transactions and results. Receipts of the current state still verify from genesis."
             + " Call it again while more is true.")
     CompletableFuture<RpcAnswer<Pruned>> prune(
             @Doc("how many of the newest blocks to keep, at least " + MIN_KEPT) @Values(min = MIN_KEPT) long keep) {

@@ -70,8 +70,7 @@ final class TransactionMethods {
             value = "tx.submit",
             errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE},
             scope = Scope.SUBMIT)
-    @Doc("Submits a signed transaction and returns its status: immediately or, with waitMillis, after"
-            + " execution or the timeout. Idempotent.")
+    @Doc("Submits a signed transaction, and returns its status. Idempotent.")
     CompletableFuture<RpcAnswer<Report>> submit(
             @Doc("the whole transaction's bytes, signature included") Bytes transaction,
             @Doc("how long to wait until it is final, at most " + MAX_WAIT_MILLIS)
@@ -154,7 +153,7 @@ final class TransactionMethods {
 
     @RpcFunction(value = "tx.get", errors = ErrorCode.STALE, scope = Scope.READ)
     @Doc(
-            "The status of a transaction: executed, with its block and receipt if the node has them; pending; expired; or unknown.")
+            "The status of a transaction.")
     CompletableFuture<RpcAnswer<Report>> get(
             @Doc(ID) TransactionId id,
             @Doc(EXPIRY) @Values(min = 0) Optional<BlockTime> expiryMillis,

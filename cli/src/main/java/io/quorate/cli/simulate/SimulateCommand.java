@@ -133,7 +133,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--governance",
             description =
-                    "With --mix: on a chain of members, pass a proposal of each kind and revoke a key, while Byzantine members try to change what is another's.")
+                    "With --mix: on a chain of members, pass a proposal of each kind and revoke a key, while Byzantine members attempt unauthorized changes.")
     private boolean governance;
 
     @Option(
@@ -169,7 +169,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--html", paramLabel = "FILE", description = "Write a space-time diagram of the rounds as HTML.")
     private Optional<Path> html = Optional.empty();
 
-    @Option(names = "--live", description = "Slow down the output to show each round as it happens.")
+    @Option(names = "--live", description = "Show each round as it happens.")
     private boolean live;
 
     @Option(names = "--json", description = "Print JSON.")

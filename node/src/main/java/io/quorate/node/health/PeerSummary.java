@@ -1,5 +1,6 @@
 package io.quorate.node.health;
 
+import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
@@ -8,15 +9,17 @@ import java.util.Optional;
 /**
  * A connected peer.
  *
+ * @param build the software that the peer claims to run
  * @param validator name of the peer's validator, if it runs one
  * @param key that validator's key
  * @param silence time since the peer last sent anything
  * @param finalizedHeight the highest height that the peer has announced since it connected; 0 before the first
- * @param faultPoints the score for recent faults (network.md, Defence)
+ * @param penaltyScore the score for recent faults (network.md, Defence)
  */
 public record PeerSummary(
         PeerId id,
         String address,
+        Optional<BuildInfo> build,
         boolean inbound,
         Optional<String> validator,
         Optional<PublicKey> key,
@@ -24,7 +27,7 @@ public record PeerSummary(
         long finalizedHeight,
         long bytesIn,
         long bytesOut,
-        int faultPoints) {
+        int penaltyScore) {
     /** Twice the keepalive interval (network.md, Defence). */
     private static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(10);
 

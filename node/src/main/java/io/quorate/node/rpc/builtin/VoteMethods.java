@@ -74,7 +74,7 @@ final class VoteMethods {
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY},
             signed = true,
             scope = Scope.VOTE)
-    @Doc("Casts an instance's vote on a decision, signed with the key that this node created for it.")
+    @Doc("Casts an instance's vote on a decision, signed by this node.")
     CompletableFuture<RpcAnswer<Voted>> vote(Ballot ballot) throws RpcException {
         return calls.send(List.of(prepare(ballot)))
                 .thenApply(outcomes -> outcomes.get(0) instanceof CircuitOpen
@@ -83,7 +83,7 @@ final class VoteMethods {
     }
 
     @RpcFunction(value = "system.batch.process", scope = Scope.VOTE)
-    @Doc("Casts several votes at the same time, in one block where they fit; each succeeds or fails"
+    @Doc("Casts several votes, in one block if they fit; each succeeds or fails"
             + " independently.")
     CompletableFuture<RpcAnswer<BatchResult>> batch(
             @Doc("1 to " + MAX_VOTES + " votes, each as the parameters of system.quorum.vote")

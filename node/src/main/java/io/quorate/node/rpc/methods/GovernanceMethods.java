@@ -72,7 +72,7 @@ record GovernanceMethods(NodeService node, StateReads reads) {
             value = "proposal.get",
             scope = Scope.READ,
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
-    @Doc("A proposal with its content, who has approved it, and who is missing.")
+    @Doc("A proposal with its content and approvals.")
     CompletableFuture<RpcAnswer<ProposalDetails>> get(
             @Doc("the proposal's id") Hash id, ReadOptions options, Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {
@@ -191,7 +191,7 @@ record GovernanceMethods(NodeService node, StateReads reads) {
     }
 
     @RpcFunction(value = "chain.upgrade", scope = Scope.READ, errors = ErrorCode.STALE)
-    @Doc("The scheduled upgrade with who is ready for it.")
+    @Doc("The scheduled upgrade, and which members are ready.")
     CompletableFuture<RpcAnswer<Upgrades>> upgrade(ReadOptions options, Arguments call) {
         return reads.read(
                 options,

@@ -11,6 +11,7 @@ import io.quorate.api.rpc.ConsensusAnswers.Quorums;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
+import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
@@ -45,7 +46,7 @@ final class QuorumMethods {
     }
 
     @RpcFunction(value = "consensus.quorum", scope = Scope.READ)
-    @Doc("The quorum calculator: for a number of nodes with equal power, how many make a quorum and how many may fail.")
+    @Doc("For a number of nodes with equal power, how many make a quorum and how many may fail.")
     Quorums quorum(
             @Doc("number of nodes")
                     @Values(min = 1, max = MAX_NODES, fallback = "the size of the current validator set")
@@ -65,8 +66,7 @@ final class QuorumMethods {
     }
 
     @RpcFunction(value = "consensus.health", scope = Scope.READ)
-    @Doc("Whether blocks are being finalized; if not, what the node is waiting for, and which validators are"
-            + " disconnected, are not voting or have clock skew.")
+    @Doc("The node's version, whether blocks are being finalized, and which validators have problems.")
     Health health() {
         NodeHealth health = node.health();
         ReplicaSnapshot snapshot = health.replica();
@@ -103,6 +103,8 @@ final class QuorumMethods {
                         - snapshot.finalizedRound().view().number()
                 : snapshot.round().view().number();
         return new Health(
+                BuildInfo.CURRENT.version(),
+                BuildInfo.CURRENT.commit(),
                 reason.isEmpty(),
                 reason,
                 health.notReady().isEmpty(),

@@ -84,7 +84,8 @@ public final class Chain implements Application {
     public static final String UNSUPPORTED = "UNSUPPORTED";
 
     private static final Refusal INDEX_UNREADABLE = new Refusal(
-            RefusalCode.INTERNAL.name(), "this node cannot read its transaction index: submit the transaction to another node");
+            RefusalCode.INTERNAL.name(),
+            "this node cannot read its transaction index: submit the transaction to another node");
 
     /** How much the clocks of nodes may differ from the time of blocks. */
     private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);

@@ -74,33 +74,75 @@ final class EncodingVectors {
         Operation put = VectorChain.put("colour", "blue");
         Transaction plain = valid("kv: put colour = blue", open, put);
         valid("no operations", open);
-        valid("quorum: register ann, and vote yes on lunch with total_instances 1", open,
-                new RegisterInstance("ann"), new CastVote("ann", "lunch", "yes", Optional.of(1)));
+        valid(
+                "quorum: register ann, and vote yes on lunch with total_instances 1",
+                open,
+                new RegisterInstance("ann"),
+                new CastVote("ann", "lunch", "yes", Optional.of(1)));
         Operation own = VectorChain.put("alice/colour", "blue");
         Transaction foreign = valid("signed with ML-DSA", VectorChain.ofMembers(out, "ml-dsa", "ml-dsa-65"), own);
         valid("signed with the hybrid", VectorChain.ofMembers(out, "hybrid", "ed25519+ml-dsa-65"), own);
 
         TransactionWire.TransactionBody body = body(plain);
         String tag = "quorate.transaction.v1";
-        invalid("for another chain", "chain", signed(tag, body.toBuilder().setChainId(body(foreign).getChainId()).build().toByteString()));
+        invalid(
+                "for another chain",
+                "chain",
+                signed(
+                        tag,
+                        body.toBuilder()
+                                .setChainId(body(foreign).getChainId())
+                                .build()
+                                .toByteString()));
         invalid("signed without the tag", "signature", signed("", body.toByteString()));
-        invalid("a scheme that the chain lacks", "signature",
-                open.transaction(VectorChain.scheme("ml-dsa-65").signer(new byte[32]), put).bytes());
-        invalid("a short salt", "form", signed(tag, body.toBuilder().setSalt(body.getSalt().substring(1)).build().toByteString()));
+        invalid(
+                "a scheme that the chain lacks",
+                "signature",
+                open.transaction(VectorChain.scheme("ml-dsa-65").signer(new byte[32]), put)
+                        .bytes());
+        invalid(
+                "a short salt",
+                "form",
+                signed(
+                        tag,
+                        body.toBuilder()
+                                .setSalt(body.getSalt().substring(1))
+                                .build()
+                                .toByteString()));
         invalid("an unknown field", "form", signed(tag, body.toByteString().concat(ByteString.fromHex("3001"))));
-        invalid("fields out of order", "form", signed(tag, body.toByteString().substring(34).concat(body.toByteString().substring(0, 34))));
-        invalid("257 operations", "form", signed(tag,
-                body.toBuilder().addAllOperations(Collections.nCopies(256, ByteString.EMPTY)).build().toByteString()));
+        invalid(
+                "fields out of order",
+                "form",
+                signed(
+                        tag,
+                        body.toByteString()
+                                .substring(34)
+                                .concat(body.toByteString().substring(0, 34))));
+        invalid(
+                "257 operations",
+                "form",
+                signed(
+                        tag,
+                        body.toBuilder()
+                                .addAllOperations(Collections.nCopies(256, ByteString.EMPTY))
+                                .build()
+                                .toByteString()));
     }
 
     private static TransactionWire.TransactionBody body(Transaction transaction) {
-        ByteString body = Encoding.decode(TransactionWire.Transaction.getDefaultInstance(), transaction.bytes()).getBody();
+        ByteString body = Encoding.decode(TransactionWire.Transaction.getDefaultInstance(), transaction.bytes())
+                .getBody();
         return Encoding.decode(TransactionWire.TransactionBody.getDefaultInstance(), body.toByteArray());
     }
 
     private static byte[] signed(String tag, ByteString body) {
-        Signature signature = VectorChain.signer("ann").sign(ByteString.copyFromUtf8(tag).concat(body).toByteArray());
-        return TransactionWire.Transaction.newBuilder().setBody(body).setSignature(ByteString.copyFrom(signature.toBytes())).build().toByteArray();
+        Signature signature = VectorChain.signer("ann")
+                .sign(ByteString.copyFromUtf8(tag).concat(body).toByteArray());
+        return TransactionWire.Transaction.newBuilder()
+                .setBody(body)
+                .setSignature(ByteString.copyFrom(signature.toBytes()))
+                .build()
+                .toByteArray();
     }
 
     private Transaction valid(String name, VectorChain chain, Operation... operations) {
@@ -108,7 +150,9 @@ final class EncodingVectors {
         byte[] seed = VectorChain.seed("ann", scheme);
         Transaction transaction = chain.transaction(scheme.signer(seed), operations);
         ObjectNode vector = out.add("transactions", name)
-                .put("genesis", chain.name).put("valid", true).put("scheme", scheme.id())
+                .put("genesis", chain.name)
+                .put("valid", true)
+                .put("scheme", scheme.id())
                 .put("seed", VectorFiles.hex(seed))
                 .put("salt", VectorFiles.hex(body(transaction).getSalt().toByteArray()))
                 .put("expiryMillis", transaction.expiry().millis());
@@ -118,30 +162,46 @@ final class EncodingVectors {
     }
 
     private void invalid(String name, String check, byte[] transaction) {
-        out.add("transactions", name).put("genesis", open.name).put("valid", false).put("check", check)
+        out.add("transactions", name)
+                .put("genesis", open.name)
+                .put("valid", false)
+                .put("check", check)
                 .put("transaction", VectorFiles.hex(transaction));
     }
 
     private void list(int size) {
-        List<byte[]> leaves = IntStream.range(0, size).mapToObj(i -> "x".repeat(i).getBytes(UTF_8)).toList();
-        ArrayNode proofs = out.add("lists", size + " leaves").put("root", MerkleTree.root(leaves).toHex()).putArray("leaves");
+        List<byte[]> leaves = IntStream.range(0, size)
+                .mapToObj(i -> "x".repeat(i).getBytes(UTF_8))
+                .toList();
+        ArrayNode proofs = out.add("lists", size + " leaves")
+                .put("root", MerkleTree.root(leaves).toHex())
+                .putArray("leaves");
         for (int i = 0; i < size; i++) {
-            siblings(proofs.addObject().put("leaf", VectorFiles.hex(leaves.get(i))), MerkleTree.prove(leaves, i).siblings());
+            siblings(
+                    proofs.addObject().put("leaf", VectorFiles.hex(leaves.get(i))),
+                    MerkleTree.prove(leaves, i).siblings());
         }
     }
 
     private void state(int size) {
         Map<StateKey, byte[]> entries = new TreeMap<>();
-        IntStream.range(0, size).forEach(i -> entries.put(StateKey.of("Mdemo/table/" + i), "x".repeat(i).getBytes(UTF_8)));
+        IntStream.range(0, size)
+                .forEach(i -> entries.put(
+                        StateKey.of("Mdemo/table/" + i), "x".repeat(i).getBytes(UTF_8)));
         MemoryState state = MemoryState.of(entries);
-        ArrayNode proofs = out.add("states", size + " entries").put("root", state.readTree(StateTree::root).toHex()).putArray("keys");
+        ArrayNode proofs = out.add("states", size + " entries")
+                .put("root", state.readTree(StateTree::root).toHex())
+                .putArray("keys");
         for (int i = 0; i < size + 4; i++) {
             StateKey key = StateKey.of("Mdemo/table/" + i);
             SparseMerkleProof proof = state.prove(key);
             ObjectNode vector = proofs.addObject().put("key", VectorFiles.hex(key.toBytes()));
             state.get(key).ifPresent(value -> vector.put("value", VectorFiles.hex(value)));
             siblings(vector, proof.siblings());
-            proof.other().ifPresent(leaf -> vector.putObject("other").put("keyHash", leaf.keyHash().toHex()).put("valueHash", leaf.valueHash().toHex()));
+            proof.other()
+                    .ifPresent(leaf -> vector.putObject("other")
+                            .put("keyHash", leaf.keyHash().toHex())
+                            .put("valueHash", leaf.valueHash().toHex()));
         }
     }
 
@@ -152,48 +212,82 @@ final class EncodingVectors {
     private void hashes() {
         open.send("ann", VectorChain.put("colour", "blue"));
         BlockHeader header = open.ledger.top().header();
-        Subject subject = open.finalized(header, open.ledger.set()).certificate().subject();
+        Subject subject =
+                open.finalized(header, open.ledger.set()).certificate().subject();
         out.add("headers", "block 1 of the chain open")
-                .put("header", VectorFiles.hex(header.toBytes())).put("id", header.id().toString())
-                .put("view", subject.view().number()).put("parentView", subject.parentView().number())
+                .put("header", VectorFiles.hex(header.toBytes()))
+                .put("id", header.id().toString())
+                .put("view", subject.view().number())
+                .put("parentView", subject.parentView().number())
                 .put("finalizeMessage", VectorFiles.hex(SigningBytes.of(header.chain(), subject)));
         byte[] nonce = VectorChain.seed("nonce", SignatureSchemes.ed25519());
-        out.add("commitments", "a secret vote").put("genesis", open.name)
-                .put("topic", "caf\u00e9").put("instance", "ann").put("value", "yes").put("nonce", VectorFiles.hex(nonce))
-                .put("commitment", Commitment.of(header.chain(), "caf\u00e9", "ann", "yes", Bytes.of(nonce)).toHex());
+        out.add("commitments", "a secret vote")
+                .put("genesis", open.name)
+                .put("topic", "caf\u00e9")
+                .put("instance", "ann")
+                .put("value", "yes")
+                .put("nonce", VectorFiles.hex(nonce))
+                .put(
+                        "commitment",
+                        Commitment.of(header.chain(), "caf\u00e9", "ann", "yes", Bytes.of(nonce))
+                                .toHex());
     }
 
     private void genesisFiles() {
         Genesis genesis = open.ledger.genesis;
-        ObjectNode terse = GenesisFormat.tree(genesis).remove(List.of("name", "staking", "modules", "maxBlockOperations"));
+        ObjectNode terse =
+                GenesisFormat.tree(genesis).remove(List.of("name", "staking", "modules", "maxBlockOperations"));
         terse.put("name", "defaults").put("time", "2025-01-01T02:00:00.5+02:00").put("epochDuration", "2h");
-        terse.withObject("/validators/0").put("stake", (1L << 60) + 1)
+        terse.withObject("/validators/0")
+                .put("stake", (1L << 60) + 1)
                 .put("consensusKey", ALICE.validator().publicKey().toHex().toUpperCase(Locale.ROOT));
         out.genesis("defaults", terse);
 
-        SourceContext settings = SourceContext.newBuilder().setFileName("default").build();
+        SourceContext settings =
+                SourceContext.newBuilder().setFileName("default").build();
         SourceContext none = SourceContext.getDefaultInstance();
         List<ModuleSpec> modules = new ArrayList<>(Ledger.SPECS);
         for (String name : List.of("given", "omitted")) {
             ByteString schema = SchemaCodec.encode(ModuleSchema.of(name, 1, settings, none, none, none));
-            modules.add(new ModuleSpec(name, 1, Encoding.embed(settings), Optional.of(new ModuleSpec.Jar(Sha256.hash(), schema))));
+            modules.add(new ModuleSpec(
+                    name, 1, Encoding.embed(settings), Optional.of(new ModuleSpec.Jar(Sha256.hash(), schema))));
         }
         ObjectNode custom = GenesisFormat.tree(genesis.withModules(modules));
-        custom.withObject("/modules/0").putObject("settings").put("retention_millis", 0)
-                .putArray("weights").addObject().put("account", VectorChain.signer("ann").publicKey().toHex()).put("weight", "7");
+        custom.withObject("/modules/0")
+                .putObject("settings")
+                .put("retention_millis", 0)
+                .putArray("weights")
+                .addObject()
+                .put("account", VectorChain.signer("ann").publicKey().toHex())
+                .put("weight", "7");
         custom.withObject("/modules/1").remove("settings");
         custom.withObject("/modules/2/settings").put("fileName", "chosen");
         custom.withObject("/modules/3").remove("settings");
         out.genesis("modules", custom);
 
-        MemberFile founder = MemberFiles.create("acme",
-                Stream.of(Role.OWNER, Role.OPERATOR, Role.NODE, Role.CONSENSUS).map(role -> Map.entry(role, VectorChain.signer(role.name()))).toList(),
+        MemberFile founder = MemberFiles.create(
+                "acme",
+                Stream.of(Role.OWNER, Role.OPERATOR, Role.NODE, Role.CONSENSUS)
+                        .map(role -> Map.entry(role, VectorChain.signer(role.name())))
+                        .toList(),
                 List.of("/dns4/node.acme.example/tcp/30333"));
         BlockHeader last = open.ledger.top().header();
-        out.genesis("restarted", GenesisFormat.tree(genesis.withAccess(Access.MEMBERS).restarted(genesis.chain(), last.time(),
-                List.of(MemberFiles.founder(founder, new VotingPower(1)), genesis.members().get(0), genesis.members().get(1)), genesis.parameters(),
-                new Genesis.Restart(genesis.chain(), last.height(), last.id(), last.stateRoot()))));
-        open.refused("a receipt from before a restart, with the new genesis", Check.CHAIN, open.ledger.receipt("key", "colour"))
+        out.genesis(
+                "restarted",
+                GenesisFormat.tree(genesis.withAccess(Access.MEMBERS)
+                        .restarted(
+                                genesis.chain(),
+                                last.time(),
+                                List.of(
+                                        MemberFiles.founder(founder, new VotingPower(1)),
+                                        genesis.members().get(0),
+                                        genesis.members().get(1)),
+                                genesis.parameters(),
+                                new Genesis.Restart(genesis.chain(), last.height(), last.id(), last.stateRoot()))));
+        open.refused(
+                        "a receipt from before a restart, with the new genesis",
+                        Check.CHAIN,
+                        open.ledger.receipt("key", "colour"))
                 .put("genesis", "restarted");
     }
 }

@@ -14,8 +14,8 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Validator;
@@ -55,22 +55,44 @@ final class ForgedVectors {
         chain.proven("exactly two thirds", receipt(chain.finalized(header, founders, 0, 2)));
         chain.refused("one third", Check.QUORUM, receipt(chain.finalized(header, founders, 1)));
         chain.refused("no signer", Check.QUORUM, receipt(chain.finalized(header, founders)));
-        chain.refused("a bitmap for a larger set", Check.QUORUM, honest,
-                wire -> wire.getStepsBuilder(0).getCertificateBuilder().getSignersBuilder().setSetSize(4));
+        chain.refused(
+                "a bitmap for a larger set",
+                Check.QUORUM,
+                honest,
+                wire -> wire.getStepsBuilder(0)
+                        .getCertificateBuilder()
+                        .getSignersBuilder()
+                        .setSetSize(4));
         new TreeMap<>(Map.of(
-                "a notarization", subject.as(VoteKind.NOTARIZE),
-                "a nullification", Subject.nullify(subject.round()),
-                "a finalization of another block", Subject.finalize(subject.round(), View.ZERO, header.parent()),
-                "a finalization in another epoch", Subject.finalize(Round.of(2, 1), View.ZERO, header.id())))
-                .forEach((name, wrong) -> chain.refused(name, Check.CERTIFICATE, receipt(chain.signed(header, wrong, founders, 0, 1, 2))));
-        chain.refused("a notarization labelled as a finalization", Check.SIGNATURES,
+                        "a notarization", subject.as(VoteKind.NOTARIZE),
+                        "a nullification", Subject.nullify(subject.round()),
+                        "a finalization of another block",
+                                Subject.finalize(subject.round(), View.ZERO, header.parent()),
+                        "a finalization in another epoch", Subject.finalize(Round.of(2, 1), View.ZERO, header.id())))
+                .forEach((name, wrong) -> chain.refused(
+                        name, Check.CERTIFICATE, receipt(chain.signed(header, wrong, founders, 0, 1, 2))));
+        chain.refused(
+                "a notarization labelled as a finalization",
+                Check.SIGNATURES,
                 receipt(chain.signed(header, subject.as(VoteKind.NOTARIZE), founders, 0, 1, 2)),
-                wire -> wire.getStepsBuilder(0).getCertificateBuilder().getSubjectBuilder().setKind(VoteKind.FINALIZE.code()));
+                wire -> wire.getStepsBuilder(0)
+                        .getCertificateBuilder()
+                        .getSubjectBuilder()
+                        .setKind(VoteKind.FINALIZE.code()));
         chain.refused("signatures out of order", Check.SIGNATURES, receipt(chain.finalized(header, founders, 1, 0)));
-        chain.refused("a wrong signature beyond the quorum", Check.SIGNATURES, honest,
-                wire -> wire.getStepsBuilder(0).getCertificateBuilder().setSignatures(2, wire.getSteps(0).getCertificate().getSignatures(0)));
-        chain.refused("the set in another order", Check.SET, receipt(chain.finalized(header, set(BOB, ALICE, CHARLIE), 0, 1, 2)));
-        BlockHeader future = BlockHeader.fromBytes(ByteBuffer.wrap(header.toBytes()).putInt(0, 2).array());
+        chain.refused(
+                "a wrong signature beyond the quorum",
+                Check.SIGNATURES,
+                honest,
+                wire -> wire.getStepsBuilder(0)
+                        .getCertificateBuilder()
+                        .setSignatures(2, wire.getSteps(0).getCertificate().getSignatures(0)));
+        chain.refused(
+                "the set in another order",
+                Check.SET,
+                receipt(chain.finalized(header, set(BOB, ALICE, CHARLIE), 0, 1, 2)));
+        BlockHeader future = BlockHeader.fromBytes(
+                ByteBuffer.wrap(header.toBytes()).putInt(0, 2).array());
         chain.refused("a header of version 2", Check.CHAIN, receipt(chain.finalized(future, founders, 0, 1)));
     }
 
@@ -80,18 +102,31 @@ final class ForgedVectors {
         chain.refused("a wrong next set", Check.TRUST, receipt(handover(founders), step(2, 20, successors, 0, 1)));
         chain.refused("the next set, an epoch early", Check.TRUST, receipt(handover, step(1, 20, successors, 0, 1)));
         chain.refused("the next set, an epoch late", Check.TRUST, receipt(handover, step(3, 20, successors, 0, 1)));
-        chain.refused("the founders, after their successors", Check.TRUST, receipt(handover, step(2, 20, successors, 0, 1), step(3, 30, founders, 0, 1)));
+        chain.refused(
+                "the founders, after their successors",
+                Check.TRUST,
+                receipt(handover, step(2, 20, successors, 0, 1), step(3, 30, founders, 0, 1)));
         chain.proven("epochs skipped by a trusted quorum", receipt(step(9, 90, set(DAVE, BOB, ALICE), 1, 2)));
-        chain.refused("a trusted quorum is in the set, but did not sign", Check.TRUST, receipt(step(9, 90, set(DAVE, BOB, ALICE), 0, 1)));
-        chain.refused("a founder gives itself power", Check.TRUST, receipt(step(9, 90, ValidatorSet.of(List.of(validator(ALICE, 1_000))), 0)));
+        chain.refused(
+                "a trusted quorum is in the set, but did not sign",
+                Check.TRUST,
+                receipt(step(9, 90, set(DAVE, BOB, ALICE), 0, 1)));
+        chain.refused(
+                "a founder gives itself power",
+                Check.TRUST,
+                receipt(step(9, 90, ValidatorSet.of(List.of(validator(ALICE, 1_000))), 0)));
         chain.refused("height 0", Check.ORDER, receipt(step(1, 0, founders, 0, 1)));
         chain.refused("a step twice", Check.ORDER, receipt(handover, handover));
-        chain.refused("an earlier epoch", Check.ORDER, receipt(step(2, 10, founders, 0, 1), step(1, 20, founders, 0, 1)));
+        chain.refused(
+                "an earlier epoch", Check.ORDER, receipt(step(2, 10, founders, 0, 1), step(1, 20, founders, 0, 1)));
 
         BlockHeader pinned = step(2, 20, successors).header();
         Step child = chain.finalized(header(2, 21, pinned.id(), founders, founders), founders, 0, 1);
-        chain.refused("former validators extend the pinned block", Check.CHECKPOINT,
-                VectorChain.sealed(List.of(child), List.of(pinned), honest.claim())).put("pin", Pin.of(pinned).toString());
+        chain.refused(
+                        "former validators extend the pinned block",
+                        Check.CHECKPOINT,
+                        VectorChain.sealed(List.of(child), List.of(pinned), honest.claim()))
+                .put("pin", Pin.of(pinned).toString());
     }
 
     /** Floating-point numbers cannot tell these apart. */
@@ -116,13 +151,27 @@ final class ForgedVectors {
 
     private BlockHeader header(long epoch, long height, BlockId parent, ValidatorSet set, ValidatorSet next) {
         BlockHeader real = honest.proven();
-        return new BlockHeader(real.version(), real.chain(), new Epoch(epoch), new Height(height), parent, new ValidatorIndex(1),
-                real.time(), real.transactionCount(), real.operationCount(), real.bodySize(), real.transactionsRoot(),
-                real.resultsRoot(), real.stateRoot(), set.hash(), next.hash());
+        return new BlockHeader(
+                real.version(),
+                real.chain(),
+                new Epoch(epoch),
+                new Height(height),
+                parent,
+                new ValidatorIndex(1),
+                real.time(),
+                real.transactionCount(),
+                real.operationCount(),
+                real.bodySize(),
+                real.transactionsRoot(),
+                real.resultsRoot(),
+                real.stateRoot(),
+                set.hash(),
+                next.hash());
     }
 
     private static ValidatorSet set(DevelopmentKeys... members) {
-        return ValidatorSet.of(Stream.of(members).map(keys -> validator(keys, 100)).toList());
+        return ValidatorSet.of(
+                Stream.of(members).map(keys -> validator(keys, 100)).toList());
     }
 
     private static Validator validator(DevelopmentKeys keys, long power) {

@@ -216,7 +216,10 @@ final class LedgerChain {
     }
 
     private static Signer signer(DevelopmentKeys keys, SignatureScheme votes) {
-        return keys.validator(votes.members().get(List.of(DevelopmentKeys.values()).indexOf(keys) % votes.members().size())).signer();
+        return keys.validator(votes.members()
+                        .get(List.of(DevelopmentKeys.values()).indexOf(keys)
+                                % votes.members().size()))
+                .signer();
     }
 
     Signer signer(Validator validator) {

@@ -59,16 +59,16 @@ final class PolicyVectors {
 
     private void invalidPolicies() {
         new TreeMap<>(Map.of(
-                "a plurality", THREE.replace("majority", "plurality"),
-                "an elector twice", THREE.replace("cleo", "ann"),
-                "a malformed name", THREE.replace("cleo", "a b"),
-                "an unknown member", THREE + ",'key':[]",
-                "a member twice", THREE + ",'quorum':'majority'",
-                "a key of no elector", THREE + keys("anne", "ann"),
-                "a threshold without groups", THREE + ",'minGroups':1",
-                "a threshold above the smallest group", GROUPS + ",'perGroup':2",
-                "weighted groups", GROUPS + ",'weighting':'stake'",
-                "a malformed pin", THREE + ",'trusted':'7'"))
+                        "a plurality", THREE.replace("majority", "plurality"),
+                        "an elector twice", THREE.replace("cleo", "ann"),
+                        "a malformed name", THREE.replace("cleo", "a b"),
+                        "an unknown member", THREE + ",'key':[]",
+                        "a member twice", THREE + ",'quorum':'majority'",
+                        "a key of no elector", THREE + keys("anne", "ann"),
+                        "a threshold without groups", THREE + ",'minGroups':1",
+                        "a threshold above the smallest group", GROUPS + ",'perGroup':2",
+                        "weighted groups", GROUPS + ",'weighting':'stake'",
+                        "a malformed pin", THREE + ",'trusted':'7'"))
                 .forEach((name, policy) -> add(name, policy, "invalid-policy"));
         add("a policy of another chain", THREE, "invalid-policy").put("genesis", "defaults");
     }
@@ -83,7 +83,8 @@ final class PolicyVectors {
         vote("cleo", "approve");
         add("a majority", THREE, "approved");
         unmet("another topic", THREE, "topic").put("topic", "release-2");
-        add("the decision without its parts", THREE, "unmet", chain.ledger.receipt("quorum/decisions", topic)).put("check", "topic");
+        add("the decision without its parts", THREE, "unmet", chain.ledger.receipt("quorum/decisions", topic))
+                .put("check", "topic");
         unmet("fewer electors", THREE.replace(",'Zoe'", ""), "electors");
         unmet("another quorum", THREE.replace("majority", "supermajority"), "rule");
         unmet("another weighting", THREE + ",'weighting':'stake'", "rule");
@@ -94,7 +95,11 @@ final class PolicyVectors {
         add("a wrong key voted against", THREE + keys("Zoe", "other"), "approved");
         unmet("a wrong key voted for", THREE + keys("cleo", "ann"), "keys");
         String trusting = THREE + ",'trusted':'" + early + "'";
-        add("from the trusted block", trusting, "approved", chain.ledger.receipt("decision", topic, Optional.of(early.height())));
+        add(
+                "from the trusted block",
+                trusting,
+                "approved",
+                chain.ledger.receipt("decision", topic, Optional.of(early.height())));
         add("without the trusted block", trusting, "refused").put("check", "checkpoint");
         chain.ledger.pause(Duration.ofDays(8));
         chain.send("ci", new PruneDecision(topic));
@@ -107,7 +112,10 @@ final class PolicyVectors {
         vote("ann", "approve");
         vote("cleo", "approve");
         add("all groups", GROUPS, "approved");
-        add("all groups, with the defaults written out", GROUPS + ",'minGroups':2,'perGroup':1,'weighting':'equal'", "approved");
+        add(
+                "all groups, with the defaults written out",
+                GROUPS + ",'minGroups':2,'perGroup':1,'weighting':'equal'",
+                "approved");
         unmet("another threshold", GROUPS + ",'minGroups':1", "electors");
         unmet("another partition", "'groups':[['cleo','ann'],['Zoe']],'quorum':'groups'", "electors");
         open("split", THREE, BallotRule.withoutDeadline());
@@ -123,14 +131,18 @@ final class PolicyVectors {
         BlockTime end = chain.in(Duration.ofMinutes(1));
         Bytes nonce = Bytes.of(new byte[Commitment.NONCE_BYTES]);
         open("secret", policy, new BallotRule.Secret(chain.in(Duration.ofSeconds(10)), end));
-        ELECTORS.forEach(name -> chain.send(name,
-                new CommitBallot(name, topic, Commitment.of(chain.ledger.genesis.chain(), topic, name, "approve", nonce))));
+        ELECTORS.forEach(name -> chain.send(
+                name,
+                new CommitBallot(
+                        name, topic, Commitment.of(chain.ledger.genesis.chain(), topic, name, "approve", nonce))));
         unmet("committing", policy, "closed");
         chain.ledger.endEpoch();
         chain.send("ann", new RevealBallot("ann", topic, "approve", nonce));
-        add("expired, and no block has closed it", policy, "unmet", at(end.millis())).put("check", "result");
+        add("expired, and no block has closed it", policy, "unmet", at(end.millis()))
+                .put("check", "result");
         chain.send("Zoe", new RevealBallot("Zoe", topic, "approve", nonce));
-        add("a millisecond before the deadline", policy, "unmet", at(end.millis() - 1)).put("check", "closed");
+        add("a millisecond before the deadline", policy, "unmet", at(end.millis() - 1))
+                .put("check", "closed");
         add("decided at the deadline, and no block has closed it", policy, "approved", at(end.millis()));
         chain.ledger.pause(Duration.ofMinutes(1));
         add("a wrong key committed, and never revealed", policy + keys("cleo", "other"), "approved");
@@ -139,7 +151,9 @@ final class PolicyVectors {
     /** The present state under a later header, as when more deadlines pass than one block handles. */
     private Receipt at(long millis) {
         Receipt now = chain.ledger.receipt("decision", topic);
-        BlockHeader later = BlockHeader.fromBytes(ByteBuffer.wrap(now.proven().toBytes()).putLong(HEADER_TIME_OFFSET, millis).array());
+        BlockHeader later = BlockHeader.fromBytes(ByteBuffer.wrap(now.proven().toBytes())
+                .putLong(HEADER_TIME_OFFSET, millis)
+                .array());
         return VectorChain.sealed(List.of(chain.finalized(later, now.last().set(), 0, 1)), List.of(), now.claim());
     }
 
@@ -165,7 +179,8 @@ final class PolicyVectors {
     }
 
     private Operation opening(String policy, BallotRule ballot) {
-        return new OpenDecision(topic, Policy.parse(file(policy).getBytes(UTF_8)).rules(ballot));
+        return new OpenDecision(
+                topic, Policy.parse(file(policy).getBytes(UTF_8)).rules(ballot));
     }
 
     private void vote(String elector, String value) {
@@ -177,7 +192,8 @@ final class PolicyVectors {
     }
 
     private static String keys(String elector, String... holders) {
-        return Stream.of(holders).map(holder -> "{'elector':'" + elector + "','key':'" + key(holder) + "'}")
+        return Stream.of(holders)
+                .map(holder -> "{'elector':'" + elector + "','key':'" + key(holder) + "'}")
                 .collect(Collectors.joining(",", ",'keys':[", "]"));
     }
 
@@ -194,7 +210,12 @@ final class PolicyVectors {
     }
 
     private ObjectNode add(String name, String policy, String verdict, Receipt receipt) {
-        return out.add("policies", name).put("genesis", chain.name).put("policy", file(policy)).put("topic", topic)
-                .put("value", "approve").put("receiptHex", VectorFiles.hex(StoredForms.encode(receipt))).put("verdict", verdict);
+        return out.add("policies", name)
+                .put("genesis", chain.name)
+                .put("policy", file(policy))
+                .put("topic", topic)
+                .put("value", "approve")
+                .put("receiptHex", VectorFiles.hex(StoredForms.encode(receipt)))
+                .put("verdict", verdict);
     }
 }

@@ -73,15 +73,35 @@ final class ReceiptVectors {
         chain.proven("an entry of a table", ledger.receipt("members/members", "alice"));
         chain.proven("an entry with the empty key", ledger.receipt("kv/totals", ""));
         for (boolean other : List.of(true, false)) {
-            chain.proven("an absent key, at " + (other ? "another leaf" : "an empty subtree"),
-                    IntStream.range(0, 100).mapToObj(i -> ledger.receipt("key", "absent-" + i))
-                            .filter(receipt -> ((Receipt.Entry) receipt.claim()).proof().other().isPresent() == other)
-                            .findFirst().orElseThrow());
+            chain.proven(
+                    "an absent key, at " + (other ? "another leaf" : "an empty subtree"),
+                    IntStream.range(0, 100)
+                            .mapToObj(i -> ledger.receipt("key", "absent-" + i))
+                            .filter(receipt -> ((Receipt.Entry) receipt.claim())
+                                            .proof()
+                                            .other()
+                                            .isPresent()
+                                    == other)
+                            .findFirst()
+                            .orElseThrow());
         }
-        chain.refused("an unknown kind", Check.NAME, key, wire -> wire.getEntryBuilder().setKind("value"));
-        chain.refused("a malformed table", Check.NAME, key, wire -> wire.getEntryBuilder().setKind("KV/values"));
-        chain.refused("another name", Check.PROOF, key, wire -> wire.getEntryBuilder().setName("color"));
-        chain.refused("another value", Check.PROOF, key, wire -> wire.getEntryBuilder().setValue(ByteString.EMPTY));
+        chain.refused(
+                "an unknown kind",
+                Check.NAME,
+                key,
+                wire -> wire.getEntryBuilder().setKind("value"));
+        chain.refused(
+                "a malformed table",
+                Check.NAME,
+                key,
+                wire -> wire.getEntryBuilder().setKind("KV/values"));
+        chain.refused(
+                "another name", Check.PROOF, key, wire -> wire.getEntryBuilder().setName("color"));
+        chain.refused(
+                "another value",
+                Check.PROOF,
+                key,
+                wire -> wire.getEntryBuilder().setValue(ByteString.EMPTY));
         chain.refused("absence, shown by the key's own leaf", Check.PROOF, key, wire -> {
             addOwnLeaf(wire.getEntryBuilder());
             wire.getEntryBuilder().clearValue();
@@ -94,8 +114,10 @@ final class ReceiptVectors {
 
     private static void addOwnLeaf(Wire.EntryClaim.Builder entry) {
         entry.getOtherBuilder()
-                .setKeyHash(ByteString.copyFrom(Sha256.hash(("Mkv/values/" + entry.getName()).getBytes(UTF_8)).toBytes()))
-                .setValueHash(ByteString.copyFrom(Sha256.hash(entry.getValue().toByteArray()).toBytes()));
+                .setKeyHash(ByteString.copyFrom(Sha256.hash(("Mkv/values/" + entry.getName()).getBytes(UTF_8))
+                        .toBytes()))
+                .setValueHash(ByteString.copyFrom(
+                        Sha256.hash(entry.getValue().toByteArray()).toBytes()));
     }
 
     private void binaryForms(Receipt key) {
@@ -103,72 +125,159 @@ final class ReceiptVectors {
         ByteString content = bytes.substring(0, bytes.size() - 34);
         ByteString seal = bytes.substring(content.size());
         chain.refused("no bytes", Check.FORM, new byte[0]);
-        chain.refused("an unknown field", Check.FORM, bytes.concat(ByteString.fromHex("4001")).toByteArray());
+        chain.refused(
+                "an unknown field",
+                Check.FORM,
+                bytes.concat(ByteString.fromHex("4001")).toByteArray());
         chain.refused("a field twice", Check.FORM, bytes.concat(seal).toByteArray());
         chain.refused("fields out of order", Check.FORM, seal.concat(content).toByteArray());
-        chain.refused("a padded length", Check.FORM, content.concat(ByteString.fromHex("32a000")).concat(seal.substring(2)).toByteArray());
+        chain.refused(
+                "a padded length",
+                Check.FORM,
+                content.concat(ByteString.fromHex("32a000"))
+                        .concat(seal.substring(2))
+                        .toByteArray());
         chain.refused("no step", Check.FORM, key, Wire.Receipt.Builder::clearSteps);
-        chain.refused("a name of 513 bytes", Check.FORM, key, wire -> wire.getEntryBuilder().setName("x".repeat(513)));
-        chain.refused("a signer outside the set", Check.FORM, key,
-                wire -> wire.getStepsBuilder(0).getCertificateBuilder().getSignersBuilder().setBitmap(ByteString.fromHex("0b")));
-        chain.refused("a validator twice", Check.FORM, key,
-                wire -> wire.getStepsBuilder(0).getSetBuilder().setValidators(1, wire.getSteps(0).getSet().getValidators(0)));
+        chain.refused(
+                "a name of 513 bytes",
+                Check.FORM,
+                key,
+                wire -> wire.getEntryBuilder().setName("x".repeat(513)));
+        chain.refused(
+                "a signer outside the set",
+                Check.FORM,
+                key,
+                wire -> wire.getStepsBuilder(0)
+                        .getCertificateBuilder()
+                        .getSignersBuilder()
+                        .setBitmap(ByteString.fromHex("0b")));
+        chain.refused(
+                "a validator twice",
+                Check.FORM,
+                key,
+                wire -> wire.getStepsBuilder(0)
+                        .getSetBuilder()
+                        .setValidators(1, wire.getSteps(0).getSet().getValidators(0)));
     }
 
     private void jsonForms(Receipt key) {
         String json = ReceiptJson.tree(key).toString();
-        chain.add("JSON with white space and escapes", "proven").put("block", Pin.of(key.proven()).toString()).put("receiptText",
-                "\n\t " + json.replace(",", " ,\r\n").replace("colour", "c\\u006Flour").replace("seal", "\\u0073eal"));
+        chain.add("JSON with white space and escapes", "proven")
+                .put("block", Pin.of(key.proven()).toString())
+                .put(
+                        "receiptText",
+                        "\n\t "
+                                + json.replace(",", " ,\r\n")
+                                        .replace("colour", "c\\u006Flour")
+                                        .replace("seal", "\\u0073eal"));
         new TreeMap<>(Map.of(
-                "upper-case hex", json.replace(key.seal().toHex(), key.seal().toHex().toUpperCase(Locale.ROOT)),
-                "a member twice", json.replace("\"descent\"", "\"descent\":[],\"descent\""),
-                "an unknown member", json.replace("\"present\"", "\"approved\":true,\"present\""),
-                "a null", json.replace("\"descent\"", "\"checkpoint\":null,\"descent\""),
-                "a fraction", json.replace("\"version\":1", "\"version\":1.0"),
-                "a padded power", json.replace("\"100\"", "\"0100\""),
-                "a value that is not present", json.replace("true", "false"),
-                "an unpaired surrogate", json.replace("colour", "\\ud800"),
-                "a name of 513 bytes", json.replace("colour", "x".repeat(513)),
-                "a byte order mark", "\ufeff" + json))
-                .forEach((flaw, text) -> chain.add("JSON with " + flaw, "refused").put("check", Check.FORM.id()).put("receiptText", text));
+                        "upper-case hex",
+                                json.replace(
+                                        key.seal().toHex(), key.seal().toHex().toUpperCase(Locale.ROOT)),
+                        "a member twice", json.replace("\"descent\"", "\"descent\":[],\"descent\""),
+                        "an unknown member", json.replace("\"present\"", "\"approved\":true,\"present\""),
+                        "a null", json.replace("\"descent\"", "\"checkpoint\":null,\"descent\""),
+                        "a fraction", json.replace("\"version\":1", "\"version\":1.0"),
+                        "a padded power", json.replace("\"100\"", "\"0100\""),
+                        "a value that is not present", json.replace("true", "false"),
+                        "an unpaired surrogate", json.replace("colour", "\\ud800"),
+                        "a name of 513 bytes", json.replace("colour", "x".repeat(513)),
+                        "a byte order mark", "\ufeff" + json))
+                .forEach((flaw, text) -> chain.add("JSON with " + flaw, "refused")
+                        .put("check", Check.FORM.id())
+                        .put("receiptText", text));
     }
 
     private void decisions() {
         chain.proven("an absent decision", ledger.receipt("decision", "lunch"));
-        chain.send("ben", new RegisterInstance("ben"), new OpenDecision("lunch", new DecisionRules(
-                new Electorate.Listed(List.of("ann", "ben")), QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline())));
+        chain.send(
+                "ben",
+                new RegisterInstance("ben"),
+                new OpenDecision(
+                        "lunch",
+                        new DecisionRules(
+                                new Electorate.Listed(List.of("ann", "ben")),
+                                QuorumKind.MAJORITY,
+                                Weighting.EQUAL,
+                                BallotRule.withoutDeadline())));
         List.of("ann", "ben").forEach(name -> chain.send(name, new CastVote(name, "lunch", "soup", Optional.empty())));
         Receipt decision = ledger.receipt("decision", "lunch");
         chain.proven("a decision with its electors and ballots", decision);
         chain.proven("a decision as an entry of its table, without parts", ledger.receipt("quorum/decisions", "lunch"));
         chain.proven("a ballot with the one before it", ledger.receipt("ballot", "0/ben"));
-        chain.refused("a ballot omitted", Check.PARTS, decision, wire -> wire.getEntryBuilder().removeParts(2));
-        chain.refused("a ballot twice", Check.PARTS, decision, wire -> wire.getEntryBuilder().addParts(wire.getEntry().getParts(2)));
-        chain.refused("the electors last", Check.PARTS, decision, wire -> wire.getEntryBuilder().addParts(wire.getEntry().getParts(0)).removeParts(0));
-        chain.refused("a ballot changed", Check.PROOF, decision, wire -> wire.getEntryBuilder().getPartsBuilder(2).setValue(ByteString.EMPTY));
+        chain.refused(
+                "a ballot omitted",
+                Check.PARTS,
+                decision,
+                wire -> wire.getEntryBuilder().removeParts(2));
+        chain.refused(
+                "a ballot twice",
+                Check.PARTS,
+                decision,
+                wire -> wire.getEntryBuilder().addParts(wire.getEntry().getParts(2)));
+        chain.refused(
+                "the electors last",
+                Check.PARTS,
+                decision,
+                wire -> wire.getEntryBuilder()
+                        .addParts(wire.getEntry().getParts(0))
+                        .removeParts(0));
+        chain.refused(
+                "a ballot changed",
+                Check.PROOF,
+                decision,
+                wire -> wire.getEntryBuilder().getPartsBuilder(2).setValue(ByteString.EMPTY));
     }
 
     private void transactions() {
-        Transaction good = chain.transaction(VectorChain.signer("ann"), VectorChain.put("a", "1"), VectorChain.put("a", "2"));
-        Transaction failed = chain.transaction(VectorChain.signer("ben"), VectorChain.put("b", "1"), new RegisterInstance("ann"));
+        Transaction good =
+                chain.transaction(VectorChain.signer("ann"), VectorChain.put("a", "1"), VectorChain.put("a", "2"));
+        Transaction failed =
+                chain.transaction(VectorChain.signer("ben"), VectorChain.put("b", "1"), new RegisterInstance("ann"));
         Transaction empty = chain.transaction(VectorChain.signer("ann"));
         ledger.block(good, failed, empty);
         Receipt receipt = ledger.receipt(good.id());
         chain.proven("a transaction that succeeded", receipt);
         chain.proven("a transaction that failed", ledger.receipt(failed.id()));
         chain.proven("a transaction without operations", ledger.receipt(empty.id()));
-        chain.refused("another index", Check.PROOF, receipt, wire -> wire.getExecutionBuilder().setIndex(1));
-        chain.refused("an index beyond the block", Check.PROOF, receipt, wire -> wire.getExecutionBuilder().setIndex(4));
-        chain.refused("a failure of operation 256", Check.FORM, receipt, wire -> wire.getExecutionBuilder().setResult(
-                ByteString.copyFrom(new TransactionResult.Failed(good.id(), 256, "kv", "NOT_OWNER", new byte[0]).toBytes())));
+        chain.refused(
+                "another index",
+                Check.PROOF,
+                receipt,
+                wire -> wire.getExecutionBuilder().setIndex(1));
+        chain.refused(
+                "an index beyond the block",
+                Check.PROOF,
+                receipt,
+                wire -> wire.getExecutionBuilder().setIndex(4));
+        chain.refused(
+                "a failure of operation 256",
+                Check.FORM,
+                receipt,
+                wire -> wire.getExecutionBuilder()
+                        .setResult(ByteString.copyFrom(
+                                new TransactionResult.Failed(good.id(), 256, "kv", "NOT_OWNER", new byte[0])
+                                        .toBytes())));
 
         ledger.block();
         ledger.block();
-        Receipt descent = ledger.build(receipt.proven().height(), receipt.claim(), Optional.of(ledger.top().height()));
+        Receipt descent = ledger.build(
+                receipt.proven().height(),
+                receipt.claim(),
+                Optional.of(ledger.top().height()));
         chain.proven("a descent", descent);
-        chain.proven("pinned in the descent", descent, Optional.of(Pin.of(descent.descent().get(1))));
-        chain.proven("pinned at the last step", descent, Optional.of(Pin.of(descent.last().header())));
-        chain.refused("a gap in the descent", Check.DESCENT, VectorChain.sealed(descent.steps(), descent.descent().subList(0, 1), descent.claim()));
+        chain.proven(
+                "pinned in the descent",
+                descent,
+                Optional.of(Pin.of(descent.descent().get(1))));
+        chain.proven(
+                "pinned at the last step",
+                descent,
+                Optional.of(Pin.of(descent.last().header())));
+        chain.refused(
+                "a gap in the descent",
+                Check.DESCENT,
+                VectorChain.sealed(descent.steps(), descent.descent().subList(0, 1), descent.claim()));
     }
 
     private void unexecuted() {
@@ -181,19 +290,37 @@ final class ReceiptVectors {
         }
         Receipt receipt = ledger.unexecuted(lost.id(), lost.expiry());
         chain.proven("a transaction that never executed", receipt);
-        chain.refused("never executed, but it was", Check.PROOF, receipt,
-                wire -> wire.getUnexecutedBuilder().setId(ByteString.copyFrom(executed.id().hash().toBytes())));
-        chain.refused("never executed, with a period omitted", Check.PROOF, receipt,
-                wire -> wire.getUnexecutedBuilder().removeGaps(wire.getUnexecuted().getGapsCount() - 1));
-        chain.refused("never executed, but not expired", Check.PROOF, receipt,
-                wire -> wire.getUnexecutedBuilder().setExpiry(chain.in(Duration.ofHours(2)).millis()).clearGaps());
+        chain.refused(
+                "never executed, but it was",
+                Check.PROOF,
+                receipt,
+                wire -> wire.getUnexecutedBuilder()
+                        .setId(ByteString.copyFrom(executed.id().hash().toBytes())));
+        chain.refused(
+                "never executed, with a period omitted",
+                Check.PROOF,
+                receipt,
+                wire -> wire.getUnexecutedBuilder()
+                        .removeGaps(wire.getUnexecuted().getGapsCount() - 1));
+        chain.refused(
+                "never executed, but not expired",
+                Check.PROOF,
+                receipt,
+                wire -> wire.getUnexecutedBuilder()
+                        .setExpiry(chain.in(Duration.ofHours(2)).millis())
+                        .clearGaps());
         for (int i = 0; i < 4; i++) {
             ledger.pause(Duration.ofMinutes(40));
         }
         Receipt later = ledger.unexecuted(lost.id(), chain.in(Duration.ofMinutes(-1)));
         chain.proven("never executed, after earlier periods were dropped", later);
-        chain.refused("never executed, but its periods were dropped", Check.PROOF, later,
-                wire -> wire.getUnexecutedBuilder().setExpiry(lost.expiry().millis()).clearGaps());
+        chain.refused(
+                "never executed, but its periods were dropped",
+                Check.PROOF,
+                later,
+                wire -> wire.getUnexecutedBuilder()
+                        .setExpiry(lost.expiry().millis())
+                        .clearGaps());
     }
 
     private void epochs() {
@@ -210,12 +337,20 @@ final class ReceiptVectors {
         Receipt pinned = ledger.receipt("key", "colour", Optional.of(pin.height()));
         chain.proven("after all validators were replaced", whole);
         chain.proven("from a checkpoint", pinned, Optional.of(pin));
-        chain.refused("only the last step", Check.TRUST, VectorChain.sealed(List.of(whole.last()), List.of(), whole.claim()));
+        chain.refused(
+                "only the last step", Check.TRUST, VectorChain.sealed(List.of(whole.last()), List.of(), whole.claim()));
         chain.refused("a checkpoint without a pin", Check.START, pinned);
-        chain.refused("a checkpoint with another pin", Check.START, pinned).put("pin", Pin.of(pinned.proven()).toString());
-        chain.refused("a checkpoint with another set", Check.SET, pinned,
-                wire -> wire.getCheckpointBuilder().setSet(wire.getSteps(wire.getStepsCount() - 1).getSet())).put("pin", pin.toString());
-        chain.refused("without the pinned block", Check.CHECKPOINT, whole).put("pin", new Pin(whole.proven().height(), pin.id()).toString());
+        chain.refused("a checkpoint with another pin", Check.START, pinned)
+                .put("pin", Pin.of(pinned.proven()).toString());
+        chain.refused(
+                        "a checkpoint with another set",
+                        Check.SET,
+                        pinned,
+                        wire -> wire.getCheckpointBuilder()
+                                .setSet(wire.getSteps(wire.getStepsCount() - 1).getSet()))
+                .put("pin", pin.toString());
+        chain.refused("without the pinned block", Check.CHECKPOINT, whole)
+                .put("pin", new Pin(whole.proven().height(), pin.id()).toString());
     }
 
     private void scheme(String name, String scheme) {

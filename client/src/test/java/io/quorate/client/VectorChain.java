@@ -32,8 +32,8 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Staking;
@@ -73,7 +73,8 @@ final class VectorChain {
     /** A new history of a chain with the members Alice and Bob. */
     static VectorChain ofMembers(VectorFiles out, String name, String scheme) {
         ObjectNode file = GenesisFormat.tree(LedgerChain.specification(scheme(scheme), ALICE, BOB)
-                .withStaking(Staking.DEFAULT).withAccess(Access.MEMBERS));
+                .withStaking(Staking.DEFAULT)
+                .withAccess(Access.MEMBERS));
         file.put("maxBlockBytes", Limits.MAX_BODY_BYTES);
         return new VectorChain(out, name, GenesisFormat.parse(file.toString().getBytes(UTF_8), name));
     }
@@ -102,8 +103,11 @@ final class VectorChain {
 
     Transaction transaction(Signer sender, Operation... operations) {
         salt++;
-        Transaction.Draft draft = new Transaction.Draft(ledger.genesis.chain(), sender.publicKey(),
-                new Transaction.Salt(48, salt), in(Duration.ofMinutes(2)),
+        Transaction.Draft draft = new Transaction.Draft(
+                ledger.genesis.chain(),
+                sender.publicKey(),
+                new Transaction.Salt(48, salt),
+                in(Duration.ofMinutes(2)),
                 Stream.of(operations).map(Operation::encode).toList());
         return draft.signed(sender.sign(draft.signingBytes()));
     }
@@ -128,7 +132,11 @@ final class VectorChain {
     }
 
     Step finalized(BlockHeader header, ValidatorSet set, int... indexes) {
-        return signed(header, Subject.finalize(new Round(header.epoch(), new View(7)), new View(5), header.id()), set, indexes);
+        return signed(
+                header,
+                Subject.finalize(new Round(header.epoch(), new View(7)), new View(5), header.id()),
+                set,
+                indexes);
     }
 
     static Receipt sealed(List<Step> steps, List<BlockHeader> descent, Receipt.Claim claim) {
@@ -138,9 +146,11 @@ final class VectorChain {
 
     /** Changes the binary form and seals it again, as a forger would. */
     static byte[] edited(Receipt receipt, Consumer<Wire.Receipt.Builder> edit) {
-        Wire.Receipt.Builder wire = Encoding.decode(Wire.Receipt.getDefaultInstance(), StoredForms.encode(receipt)).toBuilder();
+        Wire.Receipt.Builder wire =
+                Encoding.decode(Wire.Receipt.getDefaultInstance(), StoredForms.encode(receipt)).toBuilder();
         edit.accept(wire);
-        Hash seal = Sha256.hash("quorate.receipt.v1".getBytes(UTF_8), wire.clearSeal().build().toByteArray());
+        Hash seal = Sha256.hash(
+                "quorate.receipt.v1".getBytes(UTF_8), wire.clearSeal().build().toByteArray());
         return wire.setSeal(ByteString.copyFrom(seal.toBytes())).build().toByteArray();
     }
 
@@ -152,7 +162,8 @@ final class VectorChain {
     void proven(String title, Receipt receipt, Optional<Pin> pin) {
         for (ObjectNode vector : List.of(
                 add(title + " (binary)", "proven").put("receiptHex", VectorFiles.hex(StoredForms.encode(receipt))),
-                add(title + " (JSON)", "proven").put("receiptText", ReceiptJson.tree(receipt).toString()))) {
+                add(title + " (JSON)", "proven")
+                        .put("receiptText", ReceiptJson.tree(receipt).toString()))) {
             pin.ifPresent(block -> vector.put("pin", block.toString()));
             vector.put("block", Pin.of(receipt.proven()).toString());
         }

@@ -26,7 +26,9 @@ final class VectorFiles {
     }
 
     ObjectNode add(String file, String name) {
-        return lists.computeIfAbsent(file + ".json", unused -> Json.array()).addObject().put("name", name);
+        return lists.computeIfAbsent(file + ".json", unused -> Json.array())
+                .addObject()
+                .put("name", name);
     }
 
     void genesis(String name, JsonNode file) {

@@ -24,9 +24,25 @@ import java.util.stream.Collectors;
 final class JsonMutator {
     private static final Pattern NUMBER = Pattern.compile("(?<=\":)[0-9]+");
     private static final Pattern MEMBER = Pattern.compile("\"\\w+\":(\"[\\w-]*\"|[0-9]+)");
-    private static final List<String> WORDS = List.of("", "key", "decision", "ballot", "electors", "executed", "transaction",
-            "unexecuted", "kv/values", "quorum/decisions", "a/b/c", "supermajority", "groups", "effective", "x".repeat(66), "\u00e9".repeat(257));
-    private static final List<String> NAMES = List.of("extra", "__proto__", "parts", "value", "other", "results", "code", "keys");
+    private static final List<String> WORDS = List.of(
+            "",
+            "key",
+            "decision",
+            "ballot",
+            "electors",
+            "executed",
+            "transaction",
+            "unexecuted",
+            "kv/values",
+            "quorum/decisions",
+            "a/b/c",
+            "supermajority",
+            "groups",
+            "effective",
+            "x".repeat(66),
+            "\u00e9".repeat(257));
+    private static final List<String> NAMES =
+            List.of("extra", "__proto__", "parts", "value", "other", "results", "code", "keys");
     private static final List<String> LITERALS = List.of("null", "[]", "{}", "\"\"", "0", "true");
 
     private final Random random;
@@ -39,7 +55,9 @@ final class JsonMutator {
     BigInteger number(long number) {
         return random.nextInt(3) > 0
                 ? BigInteger.valueOf(number + pick(List.of(-1, 1, -2, 2, -60_000, 60_000)))
-                : BigInteger.ONE.shiftLeft(pick(List.of(0, 8, 31, 32, 53, 61, 63, 64))).subtract(BigInteger.valueOf(random.nextInt(2)));
+                : BigInteger.ONE
+                        .shiftLeft(pick(List.of(0, 8, 31, 32, 53, 61, 63, 64)))
+                        .subtract(BigInteger.valueOf(random.nextInt(2)));
     }
 
     String text(String text) {
@@ -59,7 +77,9 @@ final class JsonMutator {
     /** Changes, adds or removes one value at any depth of an object or array that is not empty, and returns its path. */
     String edit(JsonNode container) {
         int at = random.nextInt(container.size());
-        String name = container.isObject() ? List.copyOf(container.properties()).get(at).getKey() : Integer.toString(at);
+        String name = container.isObject()
+                ? List.copyOf(container.properties()).get(at).getKey()
+                : Integer.toString(at);
         JsonNode child = container.at("/" + name);
         int choice = random.nextInt(20);
         if (choice > 2 && !child.isEmpty()) {
@@ -88,7 +108,9 @@ final class JsonMutator {
         if (value.isBoolean()) {
             return BooleanNode.valueOf(!value.asBoolean());
         }
-        return value.isNumber() ? BigIntegerNode.valueOf(number(value.asLong())) : TextNode.valueOf(text(value.asText()));
+        return value.isNumber()
+                ? BigIntegerNode.valueOf(number(value.asLong()))
+                : TextNode.valueOf(text(value.asText()));
     }
 
     private JsonNode literal() {
@@ -98,13 +120,17 @@ final class JsonMutator {
     /** Changes a compact document in a way that a lenient parser does not notice. */
     String respell(String json) {
         int choice = random.nextInt(3);
-        List<MatchResult> found = (choice == 0 ? NUMBER : MEMBER).matcher(json).results().toList();
+        List<MatchResult> found =
+                (choice == 0 ? NUMBER : MEMBER).matcher(json).results().toList();
         if (choice == 2 || found.isEmpty()) {
             return pick(List.of("\ufeff" + json, json + "{}", json + "//", json + "\f", "[" + json + "]"));
         }
         MatchResult match = pick(found);
-        List<String> spellings = choice == 0 ? List.of("#.0", "#e0", "0#", "-#", "+#", "\"#\"") : List.of("#,#", "#,", "/**/#");
-        return json.substring(0, match.start()) + pick(spellings).replace("#", match.group()) + json.substring(match.end());
+        List<String> spellings =
+                choice == 0 ? List.of("#.0", "#e0", "0#", "-#", "+#", "\"#\"") : List.of("#,#", "#,", "/**/#");
+        return json.substring(0, match.start())
+                + pick(spellings).replace("#", match.group())
+                + json.substring(match.end());
     }
 
     /** The same document with other white space, escapes and order of members. */
@@ -112,7 +138,9 @@ final class JsonMutator {
         String space = pick(List.of("", "", " ", "\t", "\r\n"));
         if (json.isObject()) {
             List<String> members = new ArrayList<>();
-            json.properties().forEach(member -> members.add(reformat(TextNode.valueOf(member.getKey())) + ":" + reformat(member.getValue())));
+            json.properties()
+                    .forEach(member -> members.add(
+                            reformat(TextNode.valueOf(member.getKey())) + ":" + reformat(member.getValue())));
             Collections.shuffle(members, random);
             return space + "{" + String.join(",", members) + "}" + space;
         }
@@ -120,7 +148,10 @@ final class JsonMutator {
             return json.valueStream().map(this::reformat).collect(Collectors.joining(",", "[" + space, "]"));
         }
         if (json.isTextual() && json.asText().length() <= 64 && random.nextInt(10) == 0) {
-            return json.asText().chars().mapToObj(unit -> "\\u" + HexFormat.of().toHexDigits((char) unit)).collect(Collectors.joining("", "\"", "\""));
+            return json.asText()
+                    .chars()
+                    .mapToObj(unit -> "\\u" + HexFormat.of().toHexDigits((char) unit))
+                    .collect(Collectors.joining("", "\"", "\""));
         }
         return json + space;
     }

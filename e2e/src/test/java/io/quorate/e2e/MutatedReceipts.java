@@ -56,7 +56,12 @@ final class MutatedReceipts {
         try (Writer out = Files.newBufferedWriter(file)) {
             for (int number = 0; number < count; number++) {
                 ObjectNode vector = next(number);
-                verdicts.merge((vector.path("verdict").asText() + " " + vector.path("check").asText()).strip(), 1, Integer::sum);
+                verdicts.merge(
+                        (vector.path("verdict").asText() + " "
+                                        + vector.path("check").asText())
+                                .strip(),
+                        1,
+                        Integer::sum);
                 out.write(Json.printable(vector) + "\n");
             }
         }
@@ -66,13 +71,16 @@ final class MutatedReceipts {
     /** The cases whose receipts verify, in the schemes that every verifier has. */
     private static List<ObjectNode> valid(String file) {
         return Vectors.cases(file).stream()
-                .filter(vector -> vector.has("receiptHex") && !vector.path("genesis").asText().equals("falcon"))
-                .filter(vector -> Set.of("proven", "approved", "unmet").contains(vector.path("verdict").asText()))
+                .filter(vector -> vector.has("receiptHex")
+                        && !vector.path("genesis").asText().equals("falcon"))
+                .filter(vector -> Set.of("proven", "approved", "unmet")
+                        .contains(vector.path("verdict").asText()))
                 .toList();
     }
 
     private ObjectNode next(int number) {
-        ObjectNode original = pick(random.nextInt(4) == 0 ? policies : receipts, random.nextInt(POST_QUANTUM_ONE_IN) == 0);
+        ObjectNode original =
+                pick(random.nextInt(4) == 0 ? policies : receipts, random.nextInt(POST_QUANTUM_ONE_IN) == 0);
         ObjectNode vector = original.deepCopy().remove(List.of("verdict", "check", "block"));
         ObjectNode unchanged = vector.deepCopy();
         String mutation;
@@ -88,7 +96,9 @@ final class MutatedReceipts {
     }
 
     private ObjectNode pick(List<ObjectNode> cases, boolean postQuantum) {
-        List<ObjectNode> fitting = cases.stream().filter(vector -> vector.path("genesis").asText().equals("open") != postQuantum).toList();
+        List<ObjectNode> fitting = cases.stream()
+                .filter(vector -> vector.path("genesis").asText().equals("open") != postQuantum)
+                .toList();
         return fitting.get(random.nextInt(fitting.size()));
     }
 
@@ -101,7 +111,8 @@ final class MutatedReceipts {
                 return "bytes of the binary form";
             }
             case 1 -> {
-                setBytes(vector, wire.damage(ReceiptJson.tree(receipt).toString().getBytes(UTF_8)));
+                setBytes(
+                        vector, wire.damage(ReceiptJson.tree(receipt).toString().getBytes(UTF_8)));
                 return "bytes of the JSON form";
             }
             case 2, 3, 4 -> {
@@ -132,14 +143,21 @@ final class MutatedReceipts {
             case 2 -> vector.has("policy") ? wire.edit(builder) : mutatePin(vector, receipt);
             default -> wire.edit(builder);
         };
-        Hash seal = random.nextInt(10) == 0 ? receipt.seal() : Sha256.hash("quorate.receipt.v1".getBytes(UTF_8), builder.build().toByteArray());
-        byte[] forged = builder.setSeal(ByteString.copyFrom(seal.toBytes())).build().toByteArray();
-        asJson(forged).filter(unused -> random.nextInt(3) == 0).ifPresentOrElse(text -> setText(vector, text), () -> setBytes(vector, forged));
+        Hash seal = random.nextInt(10) == 0
+                ? receipt.seal()
+                : Sha256.hash(
+                        "quorate.receipt.v1".getBytes(UTF_8), builder.build().toByteArray());
+        byte[] forged =
+                builder.setSeal(ByteString.copyFrom(seal.toBytes())).build().toByteArray();
+        asJson(forged)
+                .filter(unused -> random.nextInt(3) == 0)
+                .ifPresentOrElse(text -> setText(vector, text), () -> setBytes(vector, forged));
         return mutation;
     }
 
     private String mutatePin(ObjectNode vector, Receipt receipt) {
-        Pin own = Pin.of(random.nextBoolean() ? receipt.proven() : receipt.steps().get(0).header());
+        Pin own = Pin.of(
+                random.nextBoolean() ? receipt.proven() : receipt.steps().get(0).header());
         switch (random.nextInt(4)) {
             case 0 -> vector.put("pin", new Pin(own.height().next(), own.id()).toString());
             case 1 -> vector.put("pin", new Pin(own.height(), receipt.proven().parent()).toString());

@@ -19,7 +19,11 @@ class MutatedReceiptsTest {
 
         assertThat(verdicts.keySet())
                 .contains("proven", "approved", "invalid-policy")
-                .containsAll(Stream.of(Check.values()).map(check -> "refused " + check.id()).toList())
-                .containsAll(Stream.of(Approval.Demand.values()).map(demand -> "unmet " + demand.id()).toList());
+                .containsAll(Stream.of(Check.values())
+                        .map(check -> "refused " + check.id())
+                        .toList())
+                .containsAll(Stream.of(Approval.Demand.values())
+                        .map(demand -> "unmet " + demand.id())
+                        .toList());
     }
 }

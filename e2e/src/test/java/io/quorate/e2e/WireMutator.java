@@ -40,7 +40,10 @@ final class WireMutator {
     /** Changes one field, at any depth. */
     String edit(Message.Builder message) {
         if (random.nextInt(100) == 0) {
-            message.setUnknownFields(UnknownFieldSet.newBuilder().addField(15, UnknownFieldSet.Field.newBuilder().addVarint(1).build()).build());
+            message.setUnknownFields(UnknownFieldSet.newBuilder()
+                    .addField(
+                            15, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
+                    .build());
             return "unknown field";
         }
         List<FieldDescriptor> fields = message.getAllFields().isEmpty() || random.nextInt(12) == 0
@@ -54,7 +57,10 @@ final class WireMutator {
         } else if (field.isRepeated()) {
             List<Object> items = new ArrayList<>((List<?>) message.getField(field));
             if (items.isEmpty()) {
-                items.add(field.getJavaType() == FieldDescriptor.JavaType.MESSAGE ? message.newBuilderForField(field).build() : ByteString.copyFrom(new byte[32]));
+                items.add(
+                        field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                                ? message.newBuilderForField(field).build()
+                                : ByteString.copyFrom(new byte[32]));
             } else {
                 int at = random.nextInt(items.size());
                 switch (random.nextInt(10)) {
@@ -96,10 +102,15 @@ final class WireMutator {
 
     /** Removes the first signer of a step, whose set has at most eight validators. A quorum may remain. */
     String dropSigner(Wire.Receipt.Builder receipt) {
-        Wire.Certificate.Builder certificate = receipt.getStepsBuilder(random.nextInt(receipt.getStepsCount())).getCertificateBuilder();
+        Wire.Certificate.Builder certificate =
+                receipt.getStepsBuilder(random.nextInt(receipt.getStepsCount())).getCertificateBuilder();
         List<ByteString> rest = certificate.getSignaturesList().stream().skip(1).toList();
         int bitmap = certificate.getSigners().getBitmap().byteAt(0);
-        certificate.clearSignatures().addAllSignatures(rest).getSignersBuilder().setBitmap(ByteString.copyFrom(new byte[] {(byte) (bitmap & (bitmap - 1))}));
+        certificate
+                .clearSignatures()
+                .addAllSignatures(rest)
+                .getSignersBuilder()
+                .setBitmap(ByteString.copyFrom(new byte[] {(byte) (bitmap & (bitmap - 1))}));
         return "a signer dropped";
     }
 

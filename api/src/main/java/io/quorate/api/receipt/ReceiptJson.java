@@ -111,6 +111,7 @@ public final class ReceiptJson {
      */
     public static Receipt of(JsonNode node) {
         // receipts.md, The JSON form: the limits are those of the binary form, so both forms get one verdict
-        return StoredForms.receipt(StoredForms.encode(Json.parse(node, ReceiptTree.class).toReceipt()));
+        return StoredForms.receipt(
+                StoredForms.encode(Json.parse(node, ReceiptTree.class).toReceipt()));
     }
 }

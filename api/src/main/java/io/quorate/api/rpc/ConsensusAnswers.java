@@ -176,6 +176,7 @@ public final class ConsensusAnswers {
     public record Health(
             @Doc("the version of this node's software") String version,
             @Doc("the Git commit that it was built from") String commit,
+
             @Doc("whether the node follows the chain and has detected no database corruption")
             boolean healthy,
 

@@ -25,8 +25,10 @@ public enum ErrorCode {
             "timed out waiting for finality; the transaction may still be finalized; data.txId is its"
                     + " id, and data.expiryMillis its expiry if the node signed it"),
     /** The block, transaction, certificate, decision, instance or key does not exist. */
-    NOT_FOUND(-32003, "no such block, transaction, certificate, decision, instance or key. If chain.receipt cannot prove"
- + " a transaction absent, data.code is EXECUTED (in a pruned block), TOO_EARLY or TOO_LATE"),
+    NOT_FOUND(
+            -32003,
+            "no such block, transaction, certificate, decision, instance or key. If chain.receipt cannot prove"
+                    + " a transaction absent, data.code is EXECUTED (in a pruned block), TOO_EARLY or TOO_LATE"),
     /** The instance has reached its votes per minute; {@code data.retryAfterMillis} is the time until its next vote. */
     RATE_LIMITED(-32004, "the instance exceeded its vote rate limit; retry after data.retryAfterMillis"),
     /** The node is overloaded; the client should retry later. */

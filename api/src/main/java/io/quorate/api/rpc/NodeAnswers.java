@@ -34,7 +34,10 @@ public final class NodeAnswers {
     public record Peer(
             @Doc("its peer id") PeerId id,
             @Doc("its address") String address,
-            @Doc("the version of Quorate that it claims to run") Optional<String> version,
+
+            @Doc("the version of Quorate that it claims to run")
+            Optional<String> version,
+
             @Doc("the Git commit of that build") Optional<String> commit,
 
             @Doc("inbound if the peer initiated the connection") @Values(oneOf = {"inbound", "outbound"})

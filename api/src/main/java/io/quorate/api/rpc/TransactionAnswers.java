@@ -34,7 +34,9 @@ public final class TransactionAnswers {
             @Doc("the block it is in, if the node has that") Optional<Height> height,
             @Doc("that block's id") Optional<BlockId> blockId,
             @Doc("its index in that block, from 0") Optional<Integer> index,
-            @Doc("the unproven outcome, if the node has the block; chain.receipt proves it") Optional<ReceiptView> receipt,
+
+            @Doc("the unproven outcome, if the node has the block; chain.receipt proves it")
+            Optional<ReceiptView> receipt,
 
             @Doc("explanation of the status, if there is no receipt")
             Optional<String> reason,

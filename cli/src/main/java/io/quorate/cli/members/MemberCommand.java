@@ -171,7 +171,11 @@ public final class MemberCommand {
                 "  quorate member set-addresses /dns4/node.acme.example/tcp/30333 --owner-key owner.json"
             })
     int setAddresses(
-            @Parameters(paramLabel = "ADDRESS", arity = "1..*", description = "Such as /dns4/node.example.org/tcp/30333.") List<String> addresses,
+            @Parameters(
+                            paramLabel = "ADDRESS",
+                            arity = "1..*",
+                            description = "Such as /dns4/node.example.org/tcp/30333.")
+                    List<String> addresses,
             @Mixin OwnerOptions owner)
             throws InterruptedException {
         for (String address : addresses) {

@@ -75,7 +75,10 @@ public final class NewMemberCommand implements Callable<Integer> {
     @Mixin
     private final BasePathOption base = new BasePathOption();
 
-    @Option(names = "--passphrase-file", paramLabel = "FILE", description = "File with the passphrase of the node's keys.")
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description = "File with the passphrase of the node's keys.")
     private Optional<Path> passphraseFile = Optional.empty();
 
     @Option(names = "--no-passphrase", description = "Use unencrypted keys. For development chains only.")

@@ -47,7 +47,17 @@ public final class PeersCommand extends ClientCommand<Peers> {
             terminal.show("no peers: see quorate diagnose");
             return;
         }
-        terminal.show(line("validator", "direction", "height", "received", "sent", "penalty", "version", "commit", "peer id", "address"));
+        terminal.show(line(
+                "validator",
+                "direction",
+                "height",
+                "received",
+                "sent",
+                "penalty",
+                "version",
+                "commit",
+                "peer id",
+                "address"));
         for (Peer peer : answer.peers()) {
             terminal.show(line(
                     peer.validator().orElse("-"),

@@ -43,7 +43,8 @@ record StatusText(String url, Answers all) {
         ConsensusReport state = all.consensus();
         List<String> lines = new ArrayList<>();
         lines.add("node        " + self(state, all.health()) + signing() + " at " + url);
-        lines.add("version     " + new BuildInfo(all.health().version(), all.health().commit()));
+        lines.add("version     "
+                + new BuildInfo(all.health().version(), all.health().commit()));
         all.summary()
                 .ifPresent(summary -> lines.add("chain       " + summary.chain() + ", id "
                         + shortened(summary.chainId().toString())));

@@ -51,21 +51,25 @@ final class CommandReference {
             sets.put(set.name(), items);
         }
         Map<String, Integer> uses = new TreeMap<>();
-        commands.stream().flatMap(this::outsideSets).filter(argument -> setOf(argument).isEmpty()).forEach(argument -> {
-            String item = item(argument);
-            int best = uses.getOrDefault(shared.getOrDefault(name(argument), ""), 1);
-            if (uses.merge(item, 1, Integer::sum) > best) {
-                shared.put(name(argument), item);
-            }
-        });
+        commands.stream()
+                .flatMap(this::outsideSets)
+                .filter(argument -> setOf(argument).isEmpty())
+                .forEach(argument -> {
+                    String item = item(argument);
+                    int best = uses.getOrDefault(shared.getOrDefault(name(argument), ""), 1);
+                    if (uses.merge(item, 1, Integer::sum) > best) {
+                        shared.put(name(argument), item);
+                    }
+                });
     }
 
     Map<String, String> sections() {
         return Map.of(
                 "commands", commands.stream().map(this::command).collect(joining("\n\n")),
-                "sets", sets.entrySet().stream()
-                        .map(set -> "### " + set.getKey() + " options\n\n" + String.join("\n", set.getValue()))
-                        .collect(joining("\n\n")),
+                "sets",
+                        sets.entrySet().stream()
+                                .map(set -> "### " + set.getKey() + " options\n\n" + String.join("\n", set.getValue()))
+                                .collect(joining("\n\n")),
                 "shared", String.join("\n", shared.values()));
     }
 
@@ -105,17 +109,22 @@ final class CommandReference {
     /** The sets of which the command has all options. */
     private List<String> setsOf(CommandSpec command) {
         List<String> items = arguments(command).map(CommandReference::item).toList();
-        return sets.keySet().stream().filter(set -> items.containsAll(sets.get(set))).toList();
+        return sets.keySet().stream()
+                .filter(set -> items.containsAll(sets.get(set)))
+                .toList();
     }
 
     private Optional<String> setOf(ArgSpec argument) {
         String item = item(argument);
-        return sets.keySet().stream().filter(set -> sets.get(set).contains(item)).findFirst();
+        return sets.keySet().stream()
+                .filter(set -> sets.get(set).contains(item))
+                .findFirst();
     }
 
     private Stream<ArgSpec> outsideSets(CommandSpec command) {
         List<String> whole = setsOf(command);
-        return arguments(command).filter(argument -> setOf(argument).filter(whole::contains).isEmpty());
+        return arguments(command)
+                .filter(argument -> setOf(argument).filter(whole::contains).isEmpty());
     }
 
     private static Stream<ArgSpec> arguments(CommandSpec command) {

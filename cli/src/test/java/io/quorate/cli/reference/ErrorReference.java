@@ -23,7 +23,8 @@ final class ErrorReference {
         return Map.of(
                 "exit",
                 commands.stream()
-                        .filter(command -> !command.usageMessage().exitCodeList().isEmpty())
+                        .filter(command ->
+                                !command.usageMessage().exitCodeList().isEmpty())
                         .map(ErrorReference::exitStatuses)
                         .collect(joining("\n")),
                 "rpc",
@@ -62,7 +63,8 @@ final class ErrorReference {
 
     private static String module(String title, List<FailureReason> reasons) {
         Map<String, String> items = new TreeMap<>();
-        reasons.forEach(reason -> items.putIfAbsent(reason.code(), item(reason.code(), reason.template().replace("{}", "…"))));
+        reasons.forEach(reason -> items.putIfAbsent(
+                reason.code(), item(reason.code(), reason.template().replace("{}", "…"))));
         return Markdown.paragraphs("### " + title, String.join("\n", items.values()));
     }
 

@@ -38,7 +38,9 @@ class ReferenceTest {
             Files.writeString(page, generated);
         }
 
-        assertThat(page).as("the page differs from the code; rewrite it with: " + REWRITE).hasContent(generated);
+        assertThat(page)
+                .as("the page differs from the code; rewrite it with: " + REWRITE)
+                .hasContent(generated);
     }
 
     /** The OpenRPC document has no schemas of notifications, so the template describes them. */
@@ -46,7 +48,9 @@ class ReferenceTest {
     void everyTopicOfSubscriptionsIsDescribed() throws IOException {
         String template = template("rpc");
 
-        assertThat(discover().get("methods").valueStream()
+        assertThat(discover()
+                        .get("methods")
+                        .valueStream()
                         .filter(method -> method.get("name").asText().equals("subscribe"))
                         .flatMap(method -> method.at("/params/0/schema/enum").valueStream()))
                 .isNotEmpty()

@@ -61,7 +61,8 @@ final class RpcReference {
         List<String> names = new ArrayList<>();
         List<String> own = new ArrayList<>();
         for (JsonNode parameter : method.get("params")) {
-            names.add(parameter.get("name").asText() + (parameter.get("required").asBoolean() ? "" : "?"));
+            names.add(
+                    parameter.get("name").asText() + (parameter.get("required").asBoolean() ? "" : "?"));
             own.add(parameter(parameter));
         }
         own.removeAll(commonParameters.keySet());
@@ -71,7 +72,8 @@ final class RpcReference {
                 .collect(joining());
         return Markdown.paragraphs(
                 "### " + method.get("name").asText(),
-                Markdown.text(method.get("summary").asText()) + (scope.equals("read") ? "" : " Scope: `" + scope + "`."),
+                Markdown.text(method.get("summary").asText())
+                        + (scope.equals("read") ? "" : " Scope: `" + scope + "`."),
                 Markdown.block("(" + String.join(", ", names) + "): " + type(method.at("/result/schema"))),
                 String.join("\n", own));
     }
@@ -81,7 +83,8 @@ final class RpcReference {
     }
 
     private static String item(String name, String type, JsonNode described) {
-        return "- `" + name + "` (`" + type + "`): " + Markdown.text(described.get("description").asText());
+        return "- `" + name + "` (`" + type + "`): "
+                + Markdown.text(described.get("description").asText());
     }
 
     private String definition(String name) {
@@ -91,7 +94,8 @@ final class RpcReference {
     }
 
     private String explained(JsonNode schema) {
-        return schema.get("properties").propertyStream()
+        return schema.get("properties")
+                .propertyStream()
                 .map(field -> item(label(schema, field.getKey()), type(field.getValue()), field.getValue()))
                 .collect(joining("\n"));
     }
@@ -113,13 +117,18 @@ final class RpcReference {
     }
 
     private String shape(JsonNode schema) {
-        return schema.get("properties").propertyStream()
+        return schema.get("properties")
+                .propertyStream()
                 .map(field -> label(schema, field.getKey()) + ": " + type(field.getValue()))
                 .map(field -> field.replaceFirst(": int$", ""))
                 .collect(joining(", ", "{", "}"));
     }
 
     private static String label(JsonNode schema, String field) {
-        return schema.path("required").valueStream().anyMatch(name -> name.asText().equals(field)) ? field : field + "?";
+        return schema.path("required")
+                        .valueStream()
+                        .anyMatch(name -> name.asText().equals(field))
+                ? field
+                : field + "?";
     }
 }

@@ -10,7 +10,8 @@ final class SettingReference {
     private SettingReference() {}
 
     static Map<String, String> sections() {
-        return Map.of("settings", Setting.all().stream().map(SettingReference::item).collect(joining("\n")));
+        return Map.of(
+                "settings", Setting.all().stream().map(SettingReference::item).collect(joining("\n")));
     }
 
     private static String item(Setting<?> setting) {

@@ -32,7 +32,8 @@ public final class Vectors {
 
     /** The cases of a file, such as {@code receipts}. */
     public static List<ObjectNode> cases(String file) {
-        List<ObjectNode> cases = Json.read(read(file)).valueStream().map(ObjectNode.class::cast).toList();
+        List<ObjectNode> cases =
+                Json.read(read(file)).valueStream().map(ObjectNode.class::cast).toList();
         assertThat(cases).as(file).isNotEmpty();
         return cases;
     }
@@ -55,7 +56,9 @@ public final class Vectors {
 
     /** The content of a case's receipt file. */
     public static byte[] receipt(JsonNode vector) {
-        return vector.has("receiptHex") ? bytes(vector, "receiptHex") : text(vector, "receiptText").getBytes(UTF_8);
+        return vector.has("receiptHex")
+                ? bytes(vector, "receiptHex")
+                : text(vector, "receiptText").getBytes(UTF_8);
     }
 
     Genesis genesis(String name) {
@@ -66,7 +69,8 @@ public final class Vectors {
     public ObjectNode judge(JsonNode vector) {
         Genesis genesis = genesis(text(vector, "genesis"));
         if (!vector.has("policy")) {
-            Optional<Pin> pin = Optional.ofNullable(vector.path("pin").textValue()).map(Pin::parse);
+            Optional<Pin> pin =
+                    Optional.ofNullable(vector.path("pin").textValue()).map(Pin::parse);
             Outcome outcome = new OfflineVerifier(genesis).verify(receipt(vector), pin);
             return outcome instanceof Outcome.Proven proven
                     ? verdict("proven").put("block", Pin.of(proven.under()).toString())
@@ -74,7 +78,8 @@ public final class Vectors {
         }
         PolicyVerifier verifier;
         try {
-            verifier = new PolicyVerifier(genesis, Policy.parse(text(vector, "policy").getBytes(UTF_8)));
+            verifier = new PolicyVerifier(
+                    genesis, Policy.parse(text(vector, "policy").getBytes(UTF_8)));
         } catch (IllegalArgumentException e) {
             return verdict("invalid-policy");
         }

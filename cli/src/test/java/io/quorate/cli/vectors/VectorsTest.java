@@ -54,20 +54,32 @@ class VectorsTest {
 
     @Test
     void everyCheckHasAVectorThatFailsIt() {
-        assertThat(Vectors.cases("receipts")).map(vector -> vector.path("check").asText())
+        assertThat(Vectors.cases("receipts"))
+                .map(vector -> vector.path("check").asText())
                 .containsAll(Stream.of(Check.values()).map(Check::id).toList());
-        assertThat(Vectors.cases("policies")).map(vector -> vector.path("check").asText())
-                .containsAll(Stream.of(Approval.Demand.values()).map(Approval.Demand::id).toList());
+        assertThat(Vectors.cases("policies"))
+                .map(vector -> vector.path("check").asText())
+                .containsAll(Stream.of(Approval.Demand.values())
+                        .map(Approval.Demand::id)
+                        .toList());
     }
 
     @Test
     void signaturesHaveTheirVerdictsAndSeedsTheirKeys() {
         for (JsonNode vector : Vectors.cases("signatures")) {
-            SignatureScheme scheme = SignatureSchemes.byId(Vectors.text(vector, "scheme")).orElseThrow();
+            SignatureScheme scheme =
+                    SignatureSchemes.byId(Vectors.text(vector, "scheme")).orElseThrow();
             PublicKey key = PublicKey.of(Vectors.bytes(vector, "key"));
-            assertMember(vector, "valid", scheme.verify(key, Vectors.bytes(vector, "message"), Signature.of(Vectors.bytes(vector, "signature"))));
+            assertMember(
+                    vector,
+                    "valid",
+                    scheme.verify(
+                            key, Vectors.bytes(vector, "message"), Signature.of(Vectors.bytes(vector, "signature"))));
             if (vector.has("seed")) {
-                assertMember(vector, "key", scheme.signer(Vectors.bytes(vector, "seed")).publicKey());
+                assertMember(
+                        vector,
+                        "key",
+                        scheme.signer(Vectors.bytes(vector, "seed")).publicKey());
                 assertMember(vector, "address", key.address());
             }
         }
@@ -79,8 +91,10 @@ class VectorsTest {
             byte[] bytes = Vectors.bytes(vector, "transaction");
             Optional<String> failed = failedCheck(vectors.genesis(Vectors.text(vector, "genesis")), bytes);
             assertMember(vector, "valid", failed.isEmpty());
-            failed.ifPresentOrElse(check -> assertMember(vector, "check", check),
-                    () -> assertMember(vector, "id", Transaction.fromBytes(bytes).id()));
+            failed.ifPresentOrElse(
+                    check -> assertMember(vector, "check", check),
+                    () -> assertMember(
+                            vector, "id", Transaction.fromBytes(bytes).id()));
         }
     }
 
@@ -91,7 +105,8 @@ class VectorsTest {
         } catch (IllegalArgumentException e) {
             return Optional.of("form");
         }
-        Verifier verifier = Verifier.of(genesis, SignatureSchemes.byId(genesis.scheme()).orElseThrow(), SignatureSchemes.ed25519());
+        Verifier verifier =
+                Verifier.of(genesis, SignatureSchemes.byId(genesis.scheme()).orElseThrow(), SignatureSchemes.ed25519());
         return verifier.transaction(transaction) instanceof Verdict.Rejected<Transaction> rejected
                 ? Optional.of(rejected.peerFault() == PeerFault.WRONG_CHAIN ? "chain" : "signature")
                 : Optional.empty();
@@ -111,10 +126,16 @@ class VectorsTest {
     void auditPathsLeadToTheirRoots() {
         for (JsonNode vector : Vectors.cases("lists")) {
             JsonNode leaves = vector.required("leaves");
-            assertMember(vector, "root", MerkleTree.root(leaves.valueStream().map(leaf -> Vectors.bytes(leaf, "leaf")).toList()));
+            assertMember(
+                    vector,
+                    "root",
+                    MerkleTree.root(leaves.valueStream()
+                            .map(leaf -> Vectors.bytes(leaf, "leaf"))
+                            .toList()));
             for (int i = 0; i < leaves.size(); i++) {
                 MerkleProof proof = new MerkleProof(i, leaves.size(), siblings(leaves.path(i)));
-                assertThat(proof.proves(hash(vector, "root"), Vectors.bytes(leaves.path(i), "leaf"))).isTrue();
+                assertThat(proof.proves(hash(vector, "root"), Vectors.bytes(leaves.path(i), "leaf")))
+                        .isTrue();
             }
         }
     }
@@ -124,10 +145,17 @@ class VectorsTest {
         for (JsonNode vector : Vectors.cases("states")) {
             Hash root = hash(vector, "root");
             for (JsonNode entry : vector.required("keys")) {
-                SparseMerkleProof proof = new SparseMerkleProof(siblings(entry), Optional.ofNullable(entry.get("other"))
-                        .map(leaf -> new SparseMerkleProof.Leaf(hash(leaf, "keyHash"), hash(leaf, "valueHash"))));
+                SparseMerkleProof proof = new SparseMerkleProof(
+                        siblings(entry),
+                        Optional.ofNullable(entry.get("other"))
+                                .map(leaf ->
+                                        new SparseMerkleProof.Leaf(hash(leaf, "keyHash"), hash(leaf, "valueHash"))));
                 byte[] key = Vectors.bytes(entry, "key");
-                assertThat(entry.has("value") ? proof.includes(root, key, Vectors.bytes(entry, "value")) : proof.excludes(root, key)).isTrue();
+                assertThat(
+                                entry.has("value")
+                                        ? proof.includes(root, key, Vectors.bytes(entry, "value"))
+                                        : proof.excludes(root, key))
+                        .isTrue();
             }
         }
     }
@@ -136,8 +164,10 @@ class VectorsTest {
     void headersHaveTheirIdsAndVotes() {
         for (JsonNode vector : Vectors.cases("headers")) {
             BlockHeader header = BlockHeader.fromBytes(Vectors.bytes(vector, "header"));
-            Subject subject = Subject.finalize(new Round(header.epoch(), new View(vector.path("view").asLong())),
-                    new View(vector.path("parentView").asLong()), header.id());
+            Subject subject = Subject.finalize(
+                    new Round(header.epoch(), new View(vector.path("view").asLong())),
+                    new View(vector.path("parentView").asLong()),
+                    header.id());
             assertMember(vector, "id", header.id());
             assertMember(vector, "finalizeMessage", Bytes.of(SigningBytes.of(header.chain(), subject)));
         }
@@ -146,8 +176,15 @@ class VectorsTest {
     @Test
     void secretVotesHaveTheirCommitments() {
         for (JsonNode vector : Vectors.cases("commitments")) {
-            assertMember(vector, "commitment", Commitment.of(vectors.genesis(Vectors.text(vector, "genesis")).chain(),
-                    Vectors.text(vector, "topic"), Vectors.text(vector, "instance"), Vectors.text(vector, "value"), Bytes.of(Vectors.bytes(vector, "nonce"))));
+            assertMember(
+                    vector,
+                    "commitment",
+                    Commitment.of(
+                            vectors.genesis(Vectors.text(vector, "genesis")).chain(),
+                            Vectors.text(vector, "topic"),
+                            Vectors.text(vector, "instance"),
+                            Vectors.text(vector, "value"),
+                            Bytes.of(Vectors.bytes(vector, "nonce"))));
         }
     }
 
@@ -160,6 +197,9 @@ class VectorsTest {
     }
 
     private static List<Hash> siblings(JsonNode proof) {
-        return proof.required("siblings").valueStream().map(sibling -> Hash.fromHex(sibling.asText())).toList();
+        return proof.required("siblings")
+                .valueStream()
+                .map(sibling -> Hash.fromHex(sibling.asText()))
+                .toList();
     }
 }

@@ -44,8 +44,14 @@ class SignatureVectorsTest {
         Signer signer = scheme.signer(seed);
         byte[] key = signer.publicKey().toBytes();
         byte[] signature = signer.sign(MESSAGE).toBytes();
-        add("from a seed", id, key, signature, true,
-                member("seed", HEX.formatHex(seed)) + member("address", signer.publicKey().address().toHex()));
+        add(
+                "from a seed",
+                id,
+                key,
+                signature,
+                true,
+                member("seed", HEX.formatHex(seed))
+                        + member("address", signer.publicKey().address().toHex()));
         add("with a byte appended", id, key, Arrays.copyOf(signature, signature.length + 1), false, "");
         // In a hybrid, each of the two leaves the other half valid.
         for (int at : new int[] {5, signature.length - 1}) {
@@ -68,10 +74,10 @@ class SignatureVectorsTest {
         byte[] mixed = EdwardsOracle.BASE.times(r).plus(small).encoded();
         edge("with R of mixed order", key.encoded(), mixed, solve(a, r, mixed, key), false);
         new TreeMap<>(Map.of(
-                "neutral", EdwardsOracle.NEUTRAL.encoded(),
-                "of order 8", small.encoded(),
-                "neutral, as y = p + 1", EdwardsOracle.littleEndian(EdwardsOracle.P.add(BigInteger.ONE)),
-                "neutral, as x = -0", EdwardsOracle.littleEndian(BigInteger.ONE.setBit(255))))
+                        "neutral", EdwardsOracle.NEUTRAL.encoded(),
+                        "of order 8", small.encoded(),
+                        "neutral, as y = p + 1", EdwardsOracle.littleEndian(EdwardsOracle.P.add(BigInteger.ONE)),
+                        "neutral, as x = -0", EdwardsOracle.littleEndian(BigInteger.ONE.setBit(255))))
                 .forEach((name, point) -> {
                     edge("with R " + name, key.encoded(), point, solve(a, BigInteger.ZERO, point, key), false);
                     edge("with A " + name, point, nonce, r, false);
@@ -84,7 +90,9 @@ class SignatureVectorsTest {
         do {
             lucky = scalar();
             luckyNonce = EdwardsOracle.BASE.times(lucky).encoded();
-        } while (EdwardsOracle.challenge(luckyNonce, mixedKey.encoded(), MESSAGE).getLowestSetBit() < 3);
+        } while (EdwardsOracle.challenge(luckyNonce, mixedKey.encoded(), MESSAGE)
+                        .getLowestSetBit()
+                < 3);
         edge("with A of mixed order", mixedKey.encoded(), luckyNonce, solve(a, lucky, luckyNonce, mixedKey), false);
     }
 
@@ -93,11 +101,15 @@ class SignatureVectorsTest {
     }
 
     private static BigInteger solve(BigInteger a, BigInteger r, byte[] nonce, Point key) {
-        return r.add(EdwardsOracle.challenge(nonce, key.encoded(), MESSAGE).multiply(a)).mod(ORDER);
+        return r.add(EdwardsOracle.challenge(nonce, key.encoded(), MESSAGE).multiply(a))
+                .mod(ORDER);
     }
 
     private void edge(String name, byte[] key, byte[] nonce, BigInteger s, boolean valid) {
-        byte[] signature = ByteBuffer.allocate(64).put(nonce).put(EdwardsOracle.littleEndian(s)).array();
+        byte[] signature = ByteBuffer.allocate(64)
+                .put(nonce)
+                .put(EdwardsOracle.littleEndian(s))
+                .array();
         add(name, "ed25519", key, signature, valid, "");
     }
 

@@ -83,15 +83,19 @@ public final class NodeMetrics implements AutoCloseable {
 
     final LabelledCounter invalidProposals =
             labelled("consensus.invalid.proposals", "Invalid proposals, provable or not", "proposer");
-    final LabelledCounter byzantine = labelled("byzantine.nodes.detected", "Proven faults, each counted once: Equivocation, InvalidProposal or Collusion", "reason")
+    final LabelledCounter byzantine = labelled(
+                    "byzantine.nodes.detected",
+                    "Proven faults, each counted once: Equivocation, InvalidProposal or Collusion",
+                    "reason")
             .startingAtZero(Arrays.stream(Slash.Reason.values())
                     .map(Slash.Reason::label)
                     .toArray(String[]::new));
     final LabelledCounter skippedViews = labelled("consensus.skipped.views", "Nullified views, by leader", "leader");
-    final LabelledCounter votesMissing = labelled(
-            "consensus.vote.missing", "Rounds in which a validator's vote was not received", "validator");
-    final Counter refusedVotes =
-            counter("consensus.refused.votes", "Votes not signed because they conflict with the signing journal: a bug, or a copied base path");
+    final LabelledCounter votesMissing =
+            labelled("consensus.vote.missing", "Rounds in which a validator's vote was not received", "validator");
+    final Counter refusedVotes = counter(
+            "consensus.refused.votes",
+            "Votes not signed because they conflict with the signing journal: a bug, or a copied base path");
     private final LabelledCounter networkBytes = new LabelledCounter(
             registry,
             "network.bytes",
@@ -103,7 +107,9 @@ public final class NodeMetrics implements AutoCloseable {
                     .map(peerFault -> peerFault.name().toLowerCase(Locale.ROOT))
                     .toArray(String[]::new));
     private final LabelledCounter dropped = labelled(
-                    "messages.dropped", "Inbound messages dropped because a queue was full: verifier or replica", "queue")
+                    "messages.dropped",
+                    "Inbound messages dropped because a queue was full: verifier or replica",
+                    "queue")
             .startingAtZero("verifier", "replica");
     private final LabelledCounter limitsExceeded = new LabelledCounter(
             registry,
@@ -111,19 +117,18 @@ public final class NodeMetrics implements AutoCloseable {
             "Times that a peer or caller was refused, throttled or evicted by a resource limit",
             List.of("resource", "scope"),
             LABEL_CAP);
-    private final LabelledCounter verifications = labelled(
-                    "signature.verifications", "Signatures verified", "scheme")
-            .startingAtZero("ed25519");
+    private final LabelledCounter verifications =
+            labelled("signature.verifications", "Signatures verified", "scheme").startingAtZero("ed25519");
 
     private final AtomicInteger participants = new AtomicInteger();
     private final AtomicLong activePower = new AtomicLong();
     private final MultiGauge signing = MultiGauge.builder("consensus.signing")
             .description("1 while this validator signs votes, else 0. Reasons: asking, listening (both after a start),"
- + " silenced, wrong_key, signer_absent, signer_slow, signer_refuses, signer_busy, stopped")
+                    + " silenced, wrong_key, signer_absent, signer_slow, signer_refuses, signer_busy, stopped")
             .register(registry);
     private final MultiGauge silence = MultiGauge.builder("consensus.validator.silence")
             .description("Time for which a validator has not voted while others did; 0 below 15 s or 12 block"
- + " intervals, and while this node is isolated or behind")
+                    + " intervals, and while this node is isolated or behind")
             .baseUnit("seconds")
             .register(registry);
     private final MultiGauge validatorClocks = MultiGauge.builder("validator.clock.offset")
@@ -208,10 +213,7 @@ public final class NodeMetrics implements AutoCloseable {
                 "consensus.active.participants",
                 "Validators that voted in the last 10 s or three block intervals, or are connected and not silent",
                 participants::get);
-        gauge(
-                "consensus.active.power",
-                "Voting power of the active participants",
-                activePower::get);
+        gauge("consensus.active.power", "Voting power of the active participants", activePower::get);
         Gauge.builder("clock.offset", () -> clockOffsetSeconds)
                 .description("How far this machine's clock is ahead of most validators'")
                 .baseUnit("seconds")

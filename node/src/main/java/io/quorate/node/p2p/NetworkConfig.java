@@ -87,8 +87,7 @@ public record NetworkConfig(
      * @param only whether to refuse all other peers
      */
     public NetworkConfig withReserved(List<Multiaddr> addresses, boolean only) {
-        return new NetworkConfig(
-                listen, announced, bootnodes, addresses, only, mdns, name, directory, limits, times);
+        return new NetworkConfig(listen, announced, bootnodes, addresses, only, mdns, name, directory, limits, times);
     }
 
     /** With or without peer discovery on the local network. */
@@ -106,16 +105,7 @@ public record NetworkConfig(
     /** With a directory for known peers and bans; it is created if missing. */
     public NetworkConfig withDirectory(Path kept) {
         return new NetworkConfig(
-                listen,
-                announced,
-                bootnodes,
-                reserved,
-                reservedOnly,
-                mdns,
-                name,
-                Optional.of(kept),
-                limits,
-                times);
+                listen, announced, bootnodes, reserved, reservedOnly, mdns, name, Optional.of(kept), limits, times);
     }
 
     /** With other limits. */

@@ -192,8 +192,9 @@ final class DecisionMethods {
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.STALE},
             signed = true,
             scope = Scope.VOTE)
-    @Doc("Submits an instance's commitment in a secret ballot, signed by this node. Compute the commitment yourself, and keep the value and the nonce until"
-            + " the commit deadline has passed.")
+    @Doc(
+            "Submits an instance's commitment in a secret ballot, signed by this node. Compute the commitment yourself, and keep the value and the nonce until"
+                    + " the commit deadline has passed.")
     CompletableFuture<RpcAnswer<Changed>> commit(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
@@ -219,7 +220,8 @@ final class DecisionMethods {
             },
             signed = true,
             scope = Scope.VOTE)
-    @Doc("Reveals an instance's vote in a secret ballot, signed by this node; refused until a block at or after the commit deadline is final here.")
+    @Doc(
+            "Reveals an instance's vote in a secret ballot, signed by this node; refused until a block at or after the commit deadline is final here.")
     CompletableFuture<RpcAnswer<Changed>> reveal(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,

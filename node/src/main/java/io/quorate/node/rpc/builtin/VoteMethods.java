@@ -83,8 +83,7 @@ final class VoteMethods {
     }
 
     @RpcFunction(value = "system.batch.process", scope = Scope.VOTE)
-    @Doc("Casts several votes, in one block if they fit; each succeeds or fails"
-            + " independently.")
+    @Doc("Casts several votes, in one block if they fit; each succeeds or fails" + " independently.")
     CompletableFuture<RpcAnswer<BatchResult>> batch(
             @Doc("1 to " + MAX_VOTES + " votes, each as the parameters of system.quorum.vote")
                     @Values(min = 1, max = MAX_VOTES)

@@ -41,9 +41,7 @@ final class EvidenceMethods {
             @Doc("how many penalties to list, at most " + ChainQueries.MAX_PAGE)
                     @Values(min = 0, max = ChainQueries.MAX_PAGE, fallback = "" + ChainQueries.MAX_PAGE)
                     int limit,
-            @Doc("whether to include the evidence of penalties")
-                    @Values(fallback = "false")
-                    boolean proofs) {
+            @Doc("whether to include the evidence of penalties") @Values(fallback = "false") boolean proofs) {
         ReplicaSnapshot now = node.consensus();
         // consistency.md, Diagnostics
         try (StateSnapshot state = node.blocks().snapshot()) {

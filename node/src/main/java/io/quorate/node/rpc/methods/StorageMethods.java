@@ -34,15 +34,16 @@ final class StorageMethods {
     }
 
     @RpcFunction(value = "node.snapshot", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
-    @Doc("Copies the running node's database into a new base path, without keys or signing journal. The newest " + Snapshots.KEPT
-            + " are kept.")
+    @Doc("Copies the running node's database into a new base path, without keys or signing journal. The newest "
+            + Snapshots.KEPT + " are kept.")
     CompletableFuture<RpcAnswer<Snapshot>> snapshot() {
         return answer(node.takeSnapshot(), StorageMethods::snapshotOf);
     }
 
     @RpcFunction(value = "node.prune", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
-    @Doc("Deletes old blocks with their transactions and results. Receipts of the current state still verify from genesis."
-            + " Call it again while more is true.")
+    @Doc(
+            "Deletes old blocks with their transactions and results. Receipts of the current state still verify from genesis."
+                    + " Call it again while more is true.")
     CompletableFuture<RpcAnswer<Pruned>> prune(
             @Doc("how many of the newest blocks to keep, at least " + MIN_KEPT) @Values(min = MIN_KEPT) long keep) {
         return answer(node.removeOld(keep), StorageMethods::prunedOf);

@@ -152,8 +152,7 @@ final class TransactionMethods {
     }
 
     @RpcFunction(value = "tx.get", errors = ErrorCode.STALE, scope = Scope.READ)
-    @Doc(
-            "The status of a transaction.")
+    @Doc("The status of a transaction.")
     CompletableFuture<RpcAnswer<Report>> get(
             @Doc(ID) TransactionId id,
             @Doc(EXPIRY) @Values(min = 0) Optional<BlockTime> expiryMillis,

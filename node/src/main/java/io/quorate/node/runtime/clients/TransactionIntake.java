@@ -31,10 +31,12 @@ import org.slf4j.LoggerFactory;
 public final class TransactionIntake implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionIntake.class);
     private static final int MAX_WAITING = 32_768;
-    private static final Refusal OVERLOADED = new Refusal(RefusalCode.OVERLOADED.name(), "the node is overloaded: retry shortly");
+    private static final Refusal OVERLOADED =
+            new Refusal(RefusalCode.OVERLOADED.name(), "the node is overloaded: retry shortly");
 
     private static final Refusal VERIFICATION_FAILED = new Refusal(
-            RefusalCode.UNCHECKED.name(), "internal error while verifying the transaction (see the node's log): try another node");
+            RefusalCode.UNCHECKED.name(),
+            "internal error while verifying the transaction (see the node's log): try another node");
 
     private static final Refusal FULL = new Refusal(
             Admission.Refused.MEMPOOL_FULL, "the backlog of pending transactions is full: retry in a few seconds");

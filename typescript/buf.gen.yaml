@@ -1,0 +1,11 @@
+version: v2
+clean: true
+inputs:
+  - directory: ../protocol/src/main/proto
+    paths: [../protocol/src/main/proto/quorate/wire.proto, ../protocol/src/main/proto/quorate/transaction.proto]
+  - directory: ../chain/src/main/proto
+  - directory: ../ledger/src/main/proto
+plugins:
+  - local: protoc-gen-es
+    out: src/gen
+    opt: [target=ts, import_extension=js]

@@ -1,0 +1,76 @@
+// Two of three reviewers approve a release, and the deployment checks that offline.
+// Usage: npm run example -- URL [GENESIS]
+import { createHash, randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
+import {
+  Client,
+  createSigner,
+  generateSeed,
+  parseGenesis,
+  parsePolicy,
+  PolicyUnmetError,
+  quorum,
+  requireApproval,
+  signTransaction,
+  toHex,
+  type Operation,
+  type Signer,
+} from "@quorate/client";
+
+const [url = "http://127.0.0.1:9944", genesisFile] = process.argv.slice(2);
+const client = new Client(url);
+
+// The node only selects among files that we already trust. A real program has one genesis file.
+const files = genesisFile ? [genesisFile] : ["../config/chains/dev.json", "../config/chains/local.json"];
+const { chain } = await client.head();
+const genesis = files.map((file) => parseGenesis(readFileSync(file))).find(({ chainId }) => chainId === chain);
+if (!genesis) throw new Error("the node runs another chain: pass its genesis file after the URL");
+
+const send = async (signer: Signer, ...operations: Operation[]) => {
+  const transaction = await signTransaction(genesis, signer, { operations, expiryMillis: await client.expiry() });
+  let answer = await client.submit(transaction);
+  while (answer.status === "pending") answer = await client.submit(transaction);
+  if (answer.status !== "succeeded") throw new Error(answer.status === "failed" ? answer.message : answer.status);
+  return answer.height;
+};
+const newSigner = () => createSigner("ed25519", generateSeed("ed25519"));
+const digest = (artifact: string) => createHash("sha256").update(artifact).digest("hex");
+
+// Each reviewer registers a key. Names are never reused, so each run has its own.
+const run = randomUUID().slice(0, 8);
+const reviewers = ["ann", "ben", "cleo"].map((name) => ({ instanceId: `${name}-${run}`, signer: newSigner() }));
+await Promise.all(reviewers.map(({ instanceId, signer }) => send(signer, quorum.register({ instanceId }))));
+
+const policyFile = JSON.stringify({
+  chain: genesis.chainId,
+  electors: reviewers.map(({ instanceId }) => instanceId),
+  quorum: "majority",
+  keys: reviewers.map(({ instanceId, signer }) => ({ elector: instanceId, key: toHex(signer.publicKey) })),
+});
+const policy = parsePolicy(genesis, policyFile);
+
+// The pipeline asks, and two reviewers vote for the artifact's hash.
+const pipeline = newSigner();
+const topic = `release-${run}`;
+const value = digest("version 1.4.0");
+const fromHeight = await send(pipeline, quorum.open({ decision: topic, ...policy.rules }));
+for (const { instanceId, signer } of reviewers.slice(0, 2)) {
+  await send(signer, quorum.vote({ instanceId, decision: topic, value }));
+}
+
+for await (const { event } of client.subscribe({ topic: "decisions", decision: topic }, { fromHeight })) {
+  console.log(event.name);
+  if (event.name === "quorum.decision.made" || event.name === "quorum.decision.closed") break;
+}
+
+const receipt = await client.receipt({ decision: topic }, { pin: policy.trusted });
+// From here on, no node is needed.
+const approval = requireApproval(policy, receipt, { topic, value });
+console.log(`approved: ${approval.topic} by ${approval.approvers.join(" and ")}`);
+
+try {
+  requireApproval(policy, receipt, { topic, value: digest("version 1.4.0 with a back door") });
+} catch (error) {
+  if (!(error instanceof PolicyUnmetError)) throw error;
+  console.log(`another artifact is not approved: check ${error.check}`);
+}

@@ -1,0 +1,81 @@
+/** The base of this package's errors. */
+export class QuorateError extends Error {
+  override name = "QuorateError";
+}
+
+/** A genesis file, pin, seed or transaction is malformed. */
+export class FormatError extends QuorateError {
+  override name = "FormatError";
+}
+
+/** This package or the chain lacks a signature scheme. It is no verdict on a receipt. */
+export class UnsupportedSchemeError extends QuorateError {
+  override name = "UnsupportedSchemeError";
+  constructor(
+    readonly scheme: string,
+    remedy: string,
+  ) {
+    super(`the signature scheme ${scheme} is not supported: ${remedy}`);
+  }
+}
+
+/** The checks of receipts.md, Verification; and `claim`, for a valid receipt of something that was not asked for. */
+export type ReceiptCheck =
+  | "form"
+  | "chain"
+  | "start"
+  | "set"
+  | "order"
+  | "certificate"
+  | "quorum"
+  | "trust"
+  | "signatures"
+  | "descent"
+  | "checkpoint"
+  | "name"
+  | "proof"
+  | "parts"
+  | "seal"
+  | "claim";
+
+/** The receipt proves nothing. Check the genesis file and the pin, or ask another node. */
+export class ReceiptRefusedError extends QuorateError {
+  override name = "ReceiptRefusedError";
+  constructor(
+    readonly check: ReceiptCheck,
+    reason: string,
+  ) {
+    super(`receipt refused at check ${check}: ${reason}`);
+  }
+}
+
+/** The policy breaks a rule of receipts.md, Policies. */
+export class InvalidPolicyError extends QuorateError {
+  override name = "InvalidPolicyError";
+}
+
+/** The checks of receipts.md, Evaluation. */
+export type PolicyCheck = "topic" | "electors" | "rule" | "opener" | "closed" | "result" | "keys";
+
+/** The receipt is genuine, but no approval. After `topic` or `closed`, a later receipt may be one. */
+export class PolicyUnmetError extends QuorateError {
+  override name = "PolicyUnmetError";
+  constructor(
+    readonly check: PolicyCheck,
+    reason: string,
+  ) {
+    super(`not approved at check ${check}: ${reason}`);
+  }
+}
+
+export function wellFormed(condition: unknown, reason: string): asserts condition {
+  if (!condition) throw new FormatError(reason);
+}
+
+export function check(name: ReceiptCheck, condition: unknown, reason: string): asserts condition {
+  if (!condition) throw new ReceiptRefusedError(name, reason);
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,0 +1,110 @@
+// encodings.md, Genesis. The shapes list their members in canonical order, and yield canonical values.
+import { fromHex, hash, MIB, toHex, type Content } from "./bytes.js";
+import type { Validator } from "./consensus.js";
+import { FormatError, messageOf } from "./errors.js";
+import { parseJson, stringifyJson } from "./json.js";
+import { canonicalSettings } from "./settings.js";
+import {
+  anyCaseHex as hex,
+  boolean,
+  list,
+  map,
+  matching,
+  object,
+  oneOf,
+  optional,
+  text,
+  uint63,
+  withDefault,
+} from "./shape.js";
+
+/** What a client needs of a genesis file. */
+export interface Genesis {
+  readonly name: string;
+  /** In hex. */
+  readonly chainId: string;
+  readonly access: "members" | "open";
+  /** The signature schemes of votes. Transactions may also use Ed25519. */
+  readonly schemes: readonly string[];
+  /** The first validator set. */
+  readonly validators: readonly Validator[];
+}
+
+const UNIT_MILLIS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+
+const duration = map(
+  matching(/^\d+(ms|s|m|h)$/, "a duration such as 250ms"),
+  (given) => `${parseInt(given, 10) * UNIT_MILLIS[given.replace(/\d+/, "")]!}ms`,
+);
+const time = map(matching(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/i, "an RFC 3339 time"), (given) =>
+  new Date(given.toUpperCase()).toISOString().replace(".000Z", "Z"),
+);
+const memberFile = object({
+  format: oneOf("quorate-member-1"),
+  name: text,
+  keys: list(object({ role: text, key: hex, proof: hex })),
+  addresses: list(text),
+});
+const staking = object({
+  equivocationPenalty: withDefault(uint63, 500n),
+  invalidProposalPenalty: withDefault(uint63, 100n),
+  reputation: withDefault(boolean, true),
+  age: withDefault(boolean, true),
+  allotments: withDefault(list(object({ accountKey: hex, stake: uint63 })), []),
+});
+const moduleEntry = map(
+  object({
+    name: text,
+    version: uint63,
+    settings: (json) => json,
+    jar: optional(object({ sha256: hex, schema: hex })),
+  }),
+  (given) => ({ ...given, settings: toHex(canonicalSettings(given.name, given.settings, given.jar?.schema)) }),
+);
+const genesisFile = object({
+  format: oneOf("quorate-genesis-1"),
+  name: text,
+  development: boolean,
+  access: oneOf("members", "open"),
+  time,
+  scheme: map(text, (names) => names.replace(/falcon-1024(?=,|$)/g, "falcon-1024-round3")),
+  delta: duration,
+  blockInterval: duration,
+  epochDuration: duration,
+  maxBlockBytes: uint63,
+  maxBlockTransactions: uint63,
+  maxBlockOperations: withDefault(uint63, 10_000n),
+  validators: list(
+    object({ name: text, consensusKey: hex, accountKey: hex, stake: uint63, file: optional(memberFile) }),
+    1,
+  ),
+  staking: withDefault(staking, {}),
+  modules: withDefault(list(moduleEntry), [
+    { name: "quorum", version: 1n },
+    { name: "kv", version: 1n },
+  ]),
+  restart: optional(object({ chain: hex, height: uint63, block: hex, stateRoot: hex })),
+});
+
+/**
+ * Reads the content of a genesis file. All verification rests on it, so never take it from the node that you check.
+ * @throws {@link FormatError}
+ */
+export function parseGenesis(content: Content): Genesis {
+  try {
+    const file = genesisFile(parseJson(content, 8 * MIB), "genesis");
+    return {
+      name: file.name,
+      chainId: toHex(hash("quorate.genesis.v1", stringifyJson(file))),
+      access: file.access,
+      schemes: file.scheme.split(","),
+      validators: file.validators.map(({ consensusKey, stake }) => ({
+        key: fromHex(consensusKey),
+        power: stake,
+        leaderWeight: stake,
+      })),
+    };
+  } catch (cause) {
+    throw new FormatError(`invalid genesis file: ${messageOf(cause)}`, { cause });
+  }
+}

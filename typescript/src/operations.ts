@@ -1,0 +1,71 @@
+import type { DescMessage, MessageInitShape } from "@bufbuild/protobuf";
+import { blake3 } from "@noble/hashes/blake3.js";
+import { fromHex, join, sized, uint } from "./bytes.js";
+import { wellFormed } from "./errors.js";
+import { CallSchema as KvCall } from "./gen/quorate/kv_pb.js";
+import { CallSchema as MembersCall, Role } from "./gen/quorate/members_pb.js";
+import { CallSchema as QuorumCall } from "./gen/quorate/quorum_pb.js";
+import type { Genesis } from "./genesis.js";
+import { addressOf, type Signer } from "./keys.js";
+import { encode } from "./protobuf.js";
+
+/** An encoded call of a module. */
+export interface Operation {
+  readonly module: string;
+  readonly call: Uint8Array;
+}
+
+/** A call of any module, given the schema that protobuf-es generates for its call message. */
+export function operation<D extends DescMessage>(module: string, schema: D, call: MessageInitShape<D>): Operation {
+  return { module, call: encode(schema, call) };
+}
+
+type Kinds<D extends DescMessage> =
+  MessageInitShape<D> extends { kind?: infer K } ? Extract<K, { case: string; value: unknown }> : never;
+
+/** A function for each member of a call's `oneof kind`. */
+type Calls<D extends DescMessage> = { [K in Kinds<D> as K["case"]]: (value: K["value"]) => Operation };
+
+function callsOf<D extends DescMessage>(module: string, schema: D): Calls<D> {
+  const calls = schema.fields.map(({ localName }) => [
+    localName,
+    (value: unknown) => operation<DescMessage>(module, schema, { kind: { case: localName, value } }),
+  ]);
+  return Object.fromEntries(calls);
+}
+
+/** The operations of kv.proto, such as `kv.put({ key, value })`. */
+export const kv = callsOf("kv", KvCall);
+
+/** The operations of quorum.proto, such as `quorum.vote({ instanceId, decision, value })`. */
+export const quorum = callsOf("quorum", QuorumCall);
+
+/** The operations of members.proto, which an operator key signs. */
+export const members = callsOf("members", MembersCall);
+
+/**
+ * The `proof` with which `system.register` or `members.registerInstance` makes this key an instance of a member.
+ * @param owner - the member's current owner key or its address, which is `member.owner` of `member.get`
+ */
+export async function proveInstanceKey(signer: Signer, member: string, owner: Uint8Array): Promise<Uint8Array> {
+  return signer.sign(
+    join("quorate.possession.v1", sized(member, 1), sized(addressOf(owner), 1), uint(Role.INSTANCE, 1)),
+  );
+}
+
+/** The commitment for `quorum.commit`, from the argument of the later `quorum.reveal`. Keep that secret until then. */
+export function ballotCommitment(
+  genesis: Genesis,
+  vote: { decision: string; instanceId: string; value: string; nonce: Uint8Array },
+): Uint8Array {
+  wellFormed(vote.nonce.length === 32, "the nonce must be 32 random bytes");
+  const fields = [
+    "quorate.ballot.v1",
+    fromHex(genesis.chainId),
+    vote.decision,
+    vote.instanceId,
+    vote.value,
+    vote.nonce,
+  ];
+  return blake3(join(...fields.map((field) => sized(field, 4))));
+}

@@ -1,0 +1,86 @@
+// A node can send a valid receipt of something else, so each of these functions takes the caller's question.
+import { fromBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
+import { equal, fromHex, type Content } from "../bytes.js";
+import { check } from "../errors.js";
+import { OperationResultSchema, type OperationResult } from "../gen/quorate/chain_pb.js";
+import { EntrySchema, type Entry } from "../gen/quorate/kv_pb.js";
+import type { TransactionResult_Failure } from "../gen/quorate/transaction_pb.js";
+import type { Genesis } from "../genesis.js";
+import { tryDecode } from "../protobuf.js";
+import { tableOf } from "./claims.js";
+import { readDecision, type DecisionFacts } from "./decision.js";
+import { verifyAnyReceipt, type Pin, type Proven } from "./verify.js";
+
+/** The final fate of a transaction. */
+export type Outcome =
+  | { status: "succeeded"; results: OperationResult[] }
+  | { status: "failed"; failure: TransactionResult_Failure }
+  | { status: "expired" };
+
+const OTHER_CLAIM = "it proves something else: check that you use the full name or the right id, or ask another node";
+
+/**
+ * Proves an entry of any table, named as `MODULE/TABLE`. Without `entry`, its absence is proven.
+ * @throws `ReceiptRefusedError`
+ */
+export function verifyEntry<D extends DescMessage>(
+  genesis: Genesis,
+  receipt: Content,
+  { table, key, schema }: { table: string; key: string; schema: D },
+  pin?: Pin,
+): Proven<{ entry?: MessageShape<D> }> {
+  const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
+  check("claim", claim.kind === "entry", OTHER_CLAIM);
+  check("claim", tableOf(claim.entry.kind) === table && claim.entry.name === key, OTHER_CLAIM);
+  const entry = tryDecode(schema, claim.entry.value);
+  check("claim", entry || !claim.entry.value, `the value is no ${schema.typeName}: pass the table's schema`);
+  return { block, entry };
+}
+
+/**
+ * Proves a key of the key-value store. Without `entry`, its absence is proven.
+ * @throws `ReceiptRefusedError`
+ */
+export function verifyKey(genesis: Genesis, receipt: Content, key: string, pin?: Pin): Proven<{ entry?: Entry }> {
+  return verifyEntry(genesis, receipt, { table: "kv/values", key, schema: EntrySchema }, pin);
+}
+
+/**
+ * Proves a decision with all its votes, or its absence. **This is no approval:** act only on `requireApproval`.
+ * @throws `ReceiptRefusedError`
+ */
+export function verifyDecision(
+  genesis: Genesis,
+  receipt: Content,
+  topic: string,
+  pin?: Pin,
+): Proven<{ decision?: DecisionFacts }> {
+  const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
+  check("claim", claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.name === topic, OTHER_CLAIM);
+  const decision = readDecision(claim.entry, block.timeMillis);
+  check("claim", decision || !claim.entry.value, "the decision cannot be decoded: upgrade this client");
+  return { block, decision };
+}
+
+/**
+ * Proves that a transaction succeeded, failed or, given the expiry that was signed, will never execute.
+ * @throws `ReceiptRefusedError`
+ */
+export function verifyTransaction(
+  genesis: Genesis,
+  receipt: Content,
+  transaction: { id: string; expiryMillis?: bigint },
+  pin?: Pin,
+): Proven<Outcome> {
+  const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
+  const id = fromHex(transaction.id);
+  if (claim.kind === "unexecuted") {
+    check("claim", equal(claim.id, id), OTHER_CLAIM);
+    check("claim", claim.expiryMillis === transaction.expiryMillis, "its expiry is not the one that you passed");
+    return { block, status: "expired" };
+  }
+  check("claim", claim.kind === "executed" && equal(claim.result.transactionId, id), OTHER_CLAIM);
+  const { failure, results } = claim.result;
+  if (failure) return { block, status: "failed", failure };
+  return { block, status: "succeeded", results: results.map((result) => fromBinary(OperationResultSchema, result)) };
+}

@@ -1,0 +1,164 @@
+// receipts.md, The binary form.
+import { bytesOf, equal, hash, MIB, toHex, ZERO_HASH, type Content } from "../bytes.js";
+import { decodeHeader, totalPower, VoteKind, type Header, type Subject, type Validator } from "../consensus.js";
+import { messageOf, ReceiptRefusedError, wellFormed } from "../errors.js";
+import { TransactionResultSchema, type TransactionResult } from "../gen/quorate/transaction_pb.js";
+import * as wire from "../gen/quorate/wire_pb.js";
+import { decodeCanonical, encode } from "../protobuf.js";
+import { jsonToBinary } from "./json-form.js";
+import type { StateProof } from "./merkle.js";
+
+export interface Checkpoint {
+  header: Header;
+  set: Validator[];
+}
+
+export interface Step extends Checkpoint {
+  subject: Subject;
+  setSize: number;
+  signerIndexes: number[];
+  signatures: Uint8Array[];
+}
+
+/** What a receipt states, with the proof. */
+export type Claim =
+  | { kind: "entry"; entry: wire.EntryClaim }
+  | { kind: "executed"; result: TransactionResult; proof: wire.ExecutionClaim }
+  | { kind: "unexecuted"; id: Uint8Array; expiryMillis: bigint; entry: wire.EntryClaim; gaps: StateProof[] };
+
+/** Well-formed, but not verified. */
+export interface Receipt {
+  checkpoint?: Checkpoint;
+  steps: Step[];
+  descent: Header[];
+  claim: Claim;
+  sealIsCorrect: boolean;
+}
+
+const MAX_LONG = 2n ** 63n - 1n;
+const MAX_GAPS = 16_384;
+const WHITE_SPACE = bytesOf(" \t\r\n");
+
+export function readReceipt(content: Content): Receipt {
+  const bytes = bytesOf(content);
+  const isJson = bytes.find((byte) => !WHITE_SPACE.includes(byte)) === "{".charCodeAt(0);
+  try {
+    // Decoded fields are views of the input. The copy keeps the caller from changing what was proven.
+    return readBinary(isJson ? jsonToBinary(content) : new Uint8Array(bytes));
+  } catch (error) {
+    throw new ReceiptRefusedError("form", messageOf(error));
+  }
+}
+
+function within(what: string, value: number | bigint, min: number | bigint, max: number | bigint): void {
+  wellFormed(value >= min && value <= max, `${what} must be from ${min} to ${max}, not ${value}`);
+}
+
+function checkHashes(hashes: Uint8Array[]): void {
+  for (const { length } of hashes) wellFormed(length === 32, "a hash must have 32 bytes");
+}
+
+function readBinary(bytes: Uint8Array): Receipt {
+  within("the size", bytes.length, 1, 10 * MIB);
+  const receipt = decodeCanonical(wire.ReceiptSchema, bytes);
+  const claim = readClaim(receipt.claim);
+  if (claim.kind !== "entry" || claim.entry.parts.length === 0) within("the size", bytes.length, 1, 4 * MIB);
+  within("the number of steps", receipt.steps.length, 1, 1024);
+  within("the length of the descent", receipt.descent.length, 0, 1024);
+  checkHashes([receipt.seal]);
+  const unsealed = encode(wire.ReceiptSchema, { ...receipt, seal: new Uint8Array() });
+  return {
+    checkpoint: receipt.checkpoint && readCheckpoint(receipt.checkpoint),
+    steps: receipt.steps.map(readStep),
+    descent: receipt.descent.map(decodeHeader),
+    claim,
+    sealIsCorrect: equal(receipt.seal, hash("quorate.receipt.v1", unsealed)),
+  };
+}
+
+function readCheckpoint(block: wire.Checkpoint | wire.Step): Checkpoint {
+  const set = block.set?.validators ?? [];
+  within("the number of validators", set.length, 1, 1000);
+  for (const { key, power, leaderWeight } of set) {
+    within("the length of a key", key.length, 1, 4096);
+    within("a power", power, 1, MAX_LONG);
+    within("a leader weight", leaderWeight, 1, 3n * 2n ** 60n);
+  }
+  within("the total power", totalPower(set), 1, 2n ** 61n);
+  wellFormed(new Set(set.map(({ key }) => toHex(key))).size === set.length, "two validators have the same key");
+  return { header: decodeHeader(block.header), set };
+}
+
+function readStep(step: wire.Step): Step {
+  wellFormed(step.certificate?.subject && step.certificate.signers, "a certificate is incomplete");
+  const { subject, signers, signatures } = step.certificate;
+  const { setSize, bitmap } = signers;
+  within("the size of a set", setSize, 0, 1000);
+  wellFormed(bitmap.length === Math.ceil(setSize / 8), "a bitmap does not fit the size of its set");
+  const signerIndexes = [...Array(bitmap.length * 8).keys()].filter((i) => bitmap[i >> 3]! & (1 << (i % 8)));
+  for (const index of signerIndexes) within("the index of a signer", index, 0, setSize - 1);
+  wellFormed(signatures.length === signerIndexes.length, "each signer must have one signature");
+  for (const { length } of signatures) within("the length of a signature", length, 1, 4096);
+  return { ...readCheckpoint(step), subject: readSubject(subject), setSize, signerIndexes, signatures };
+}
+
+function readSubject({ kind, round, parentView, block }: wire.Subject): Subject {
+  wellFormed(round, "a subject has no round");
+  within("the kind of a vote", kind, VoteKind.NOTARIZE, VoteKind.FINALIZE);
+  within("an epoch", round.epoch, 0, MAX_LONG);
+  within("a view", round.view, parentView + 1n, MAX_LONG);
+  if (kind === VoteKind.NULLIFY) wellFormed(parentView === 0n && block.length === 0, "a nullify names a block");
+  else wellFormed(block.length === 32 && !equal(block, ZERO_HASH), "a vote names no block");
+  return { kind, epoch: round.epoch, view: round.view, parentView, block };
+}
+
+function readClaim(claim: wire.Receipt["claim"]): Claim {
+  wellFormed(claim.case, "it has no claim");
+  switch (claim.case) {
+    case "entry":
+      checkEntry(claim.value);
+      return { kind: "entry", entry: claim.value };
+    case "execution":
+      within("the index", claim.value.index, 0, 2 ** 31 - 1);
+      within("the number of siblings", claim.value.siblings.length, 0, 31);
+      checkHashes(claim.value.siblings);
+      return { kind: "executed", result: readResult(claim.value.result), proof: claim.value };
+    case "unexecuted": {
+      const { id, expiry, entry, gaps } = claim.value;
+      wellFormed(entry, "the claim has no entry");
+      checkEntry(entry);
+      checkHashes([id]);
+      within("the expiry", expiry, 0, MAX_LONG);
+      within("the number of gaps", gaps.length, 0, MAX_GAPS);
+      gaps.forEach(checkProof);
+      return { kind: "unexecuted", id, expiryMillis: expiry, entry, gaps };
+    }
+  }
+}
+
+function readResult(bytes: Uint8Array): TransactionResult {
+  within("the size of the result", bytes.length, 0, MIB);
+  const result = decodeCanonical(TransactionResultSchema, bytes);
+  checkHashes([result.transactionId]);
+  within("the number of results", result.results.length, 0, result.failure ? 0 : 256);
+  if (result.failure) within("the failed operation", result.failure.operation, 0, 255);
+  return result;
+}
+
+function checkEntry(entry: wire.EntryClaim): void {
+  within("the length of a kind", bytesOf(entry.kind).length, 0, 65);
+  within("the length of a name", bytesOf(entry.name).length, 0, 512);
+  within("the size of a value", entry.value?.length ?? 0, 0, MIB);
+  within("the number of parts", entry.parts.length, 0, 1024);
+  checkProof(entry);
+  for (const part of entry.parts) {
+    wellFormed(part.value && part.parts.length === 0, "a part must have a value and no parts");
+    checkEntry(part);
+  }
+}
+
+function checkProof({ siblings, other }: StateProof): void {
+  within("the number of siblings", siblings.length, 0, 256);
+  checkHashes(siblings);
+  if (other) checkHashes([other.keyHash, other.valueHash]);
+}

@@ -1,0 +1,76 @@
+// The canonical form of a module's settings (encodings.md, Genesis).
+import {
+  create,
+  createFileRegistry,
+  fromBinary,
+  fromJsonString,
+  ScalarType,
+  toBinary,
+  type DescMessage,
+} from "@bufbuild/protobuf";
+import { isReflectMessage, reflect, type ReflectMessage } from "@bufbuild/protobuf/reflect";
+import { FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
+import { fromHex } from "./bytes.js";
+import { wellFormed } from "./errors.js";
+import { SchemaSchema } from "./gen/quorate/chain_pb.js";
+import { SettingsSchema as KvSettings } from "./gen/quorate/kv_pb.js";
+import { SettingsSchema as QuorumSettings } from "./gen/quorate/quorum_pb.js";
+import type { Json } from "./json.js";
+
+const GIB = 1n << 30n;
+const WEEK_MILLIS = 604_800_000n;
+
+export function canonicalSettings(module: string, given?: Json, schemaHex?: string): Uint8Array {
+  const settings = schemaHex === undefined ? builtInDefaults(module) : defaultsOf(schemaHex);
+  if (given !== undefined) {
+    const chosen = fromExactJson(settings.desc, given);
+    for (const field of chosen.fields) {
+      if (chosen.isSet(field)) settings.set(field, chosen.get(field));
+    }
+  }
+  sortMaps(settings);
+  return toBinary(settings.desc, settings.message);
+}
+
+function builtInDefaults(module: string): ReflectMessage {
+  if (module === "kv") return reflect(KvSettings, create(KvSettings, { maxKeys: 1_000_000n, maxBytes: GIB }));
+  wellFormed(module === "quorum", `the module ${module} is not built in, so it needs a jar`);
+  const defaults = { maxInstances: 10_000n, maxOpenDecisions: 100_000n, maxBytes: GIB, retentionMillis: WEEK_MILLIS };
+  return reflect(QuorumSettings, create(QuorumSettings, defaults));
+}
+
+function defaultsOf(schemaHex: string): ReflectMessage {
+  const { name, files, settingsType, defaultSettings } = fromBinary(SchemaSchema, fromHex(schemaHex));
+  const type = createFileRegistry(create(FileDescriptorSetSchema, { file: files })).getMessage(settingsType);
+  wellFormed(type, `the schema of the module ${name} lacks ${settingsType}`);
+  return reflect(type, fromBinary(type, defaultSettings));
+}
+
+/** Protobuf's JSON mapping takes large integers as strings. */
+function fromExactJson(type: DescMessage, json: Json): ReflectMessage {
+  const text = JSON.stringify(json, (_, value: Json) => {
+    if (typeof value !== "bigint") return value;
+    return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
+  });
+  return reflect(type, fromJsonString(type, text));
+}
+
+function sortMaps(value: unknown): void {
+  if (!isReflectMessage(value)) return;
+  for (const field of value.fields.filter((field) => value.isSet(field))) {
+    if (field.fieldKind === "message") sortMaps(value.get(field));
+    if (field.fieldKind === "list") [...value.get(field)].forEach(sortMaps);
+    if (field.fieldKind === "map") {
+      value.get(field).forEach(sortMaps);
+      const entries: object = Reflect.get(value.message, field.localName);
+      const keys = Object.keys(entries).sort((a, b) => (rank(field.mapKey, a) < rank(field.mapKey, b) ? -1 : 1));
+      // A plain object lists keys that look like indexes first, whatever the order of insertion.
+      Reflect.set(value.message, field.localName, new Proxy(entries, { ownKeys: () => keys }));
+    }
+  }
+}
+
+function rank(type: ScalarType, key: string): string | bigint {
+  if (type === ScalarType.STRING || type === ScalarType.BOOL) return key;
+  return BigInt.asIntN(type === ScalarType.UINT32 || type === ScalarType.FIXED32 ? 32 : 64, BigInt(key));
+}

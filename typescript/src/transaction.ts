@@ -1,0 +1,52 @@
+// encodings.md, Transactions.
+import { randomBytes } from "@noble/hashes/utils.js";
+import { fromHex, hash, join, toHex } from "./bytes.js";
+import { UnsupportedSchemeError, wellFormed } from "./errors.js";
+import { OperationSchema } from "./gen/quorate/chain_pb.js";
+import { TransactionBodySchema, TransactionSchema } from "./gen/quorate/transaction_pb.js";
+import type { Genesis } from "./genesis.js";
+import type { Signer } from "./keys.js";
+import type { Operation } from "./operations.js";
+import { encode } from "./protobuf.js";
+
+/** A transaction that executes at most once, however often and wherever it is submitted. */
+export interface SignedTransaction {
+  /** In hex. */
+  readonly id: string;
+  readonly expiryMillis: bigint;
+  readonly bytes: Uint8Array;
+}
+
+/** What {@link signTransaction} signs. */
+export interface TransactionContent {
+  /** All of them apply, or none. */
+  operations: readonly Operation[];
+  /** The last block time at which it may execute: see `Client.expiry`. */
+  expiryMillis: bigint;
+  /** 16 bytes; random by default. */
+  salt?: Uint8Array;
+}
+
+/** Signs offline. Each call makes a new transaction, so **to retry, submit the same result again**. */
+export async function signTransaction(
+  genesis: Genesis,
+  signer: Signer,
+  { operations, expiryMillis, salt = randomBytes(16) }: TransactionContent,
+): Promise<SignedTransaction> {
+  const accepted = new Set(["ed25519", ...genesis.schemes]);
+  if (!accepted.has(signer.scheme)) {
+    throw new UnsupportedSchemeError(signer.scheme, `on the chain ${genesis.name}, use ${[...accepted].join(" or ")}`);
+  }
+  wellFormed(salt.length === 16, "the salt must have 16 bytes");
+  wellFormed(operations.length <= 256, "the transaction has more than 256 operations: split it");
+  const body = encode(TransactionBodySchema, {
+    chainId: fromHex(genesis.chainId),
+    sender: signer.publicKey,
+    salt,
+    expiry: expiryMillis,
+    operations: operations.map((operation) => encode(OperationSchema, operation)),
+  });
+  const signature = await signer.sign(join("quorate.transaction.v1", body));
+  const id = toHex(hash("quorate.transaction.id.v1", body));
+  return { id, expiryMillis, bytes: encode(TransactionSchema, { body, signature }) };
+}

@@ -1,0 +1,131 @@
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import * as quorate from "@quorate/client";
+import { kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
+import { InstanceSchema } from "@quorate/client/proto/quorum";
+import { env } from "./support.js";
+
+const urls = env("QUORATE_RPC").split(",");
+const writer = new quorate.Client(urls[0]!);
+const reader = new quorate.Client(urls.at(-1)!);
+const genesis = quorate.parseGenesis(readFileSync(env("QUORATE_GENESIS")));
+const value = Uint8Array.of(1, 2, 3);
+
+const unique = () => `ts-${randomUUID()}`;
+const newSigner = (scheme: SchemeName = "ed25519") => quorate.createSigner(scheme, quorate.generateSeed(scheme));
+
+/** Returns once the reader has the transaction's block too. */
+async function send(signer: Signer, ...operations: Operation[]) {
+  const transaction = await quorate.signTransaction(genesis, signer, {
+    operations,
+    expiryMillis: await writer.expiry(),
+  });
+  await writer.submit(transaction);
+  const answer = await reader.wait(transaction, { waitMillis: 60_000 });
+  assert.ok("height" in answer, answer.status);
+  return { transaction, answer };
+}
+
+/** A stale read suffices after `send`, and is not refused on a slow machine. */
+function fetchReceipt(about: quorate.About, pin?: quorate.Pin) {
+  return reader.receipt(about, { pin, consistency: "stale" });
+}
+
+for (const scheme of ["ed25519", "ml-dsa-65", "ed25519+ml-dsa-65"] as const) {
+  const signer = newSigner(scheme);
+  const key = unique();
+  if (scheme === "ed25519" || genesis.schemes.includes(scheme)) {
+    test(`${scheme} writes a key`, async () => {
+      await send(signer, kv.put({ key, value }));
+      const { entry } = quorate.verifyKey(genesis, await fetchReceipt({ key }), key);
+      assert.deepEqual(entry?.value, value);
+      assert.deepEqual(entry?.owner, quorate.addressOf(signer.publicKey));
+    });
+  } else {
+    test(`${scheme} is not of this chain, so both client and node refuse it`, async () => {
+      const content = { operations: [kv.put({ key, value })], expiryMillis: await writer.expiry() };
+      await assert.rejects(quorate.signTransaction(genesis, signer, content), quorate.UnsupportedSchemeError);
+      const forced = await quorate.signTransaction({ ...genesis, schemes: [scheme] }, signer, content);
+      await assert.rejects(writer.submit(forced), { code: quorate.RpcCode.TRANSACTION_REFUSED, transient: false });
+    });
+  }
+}
+
+test("a transaction executes once, and its receipt proves no other", async () => {
+  const { transaction, answer } = await send(newSigner(), kv.put({ key: unique(), value }));
+  assert.deepEqual(await writer.submit(transaction), answer);
+  const receipt = await fetchReceipt({ tx: transaction.id });
+  const { block, ...outcome } = quorate.verifyTransaction(genesis, receipt, transaction);
+  assert.equal(outcome.status, "succeeded");
+  assert.deepEqual({ ...outcome, height: block.height }, answer);
+  assert.throws(() => quorate.verifyTransaction(genesis, receipt, { id: "00".repeat(32) }), { check: "claim" });
+});
+
+test("a failure is proven", async () => {
+  const { transaction, answer } = await send(newSigner(), kv.delete({ key: unique() }));
+  const proven = quorate.verifyTransaction(genesis, await fetchReceipt({ tx: transaction.id }), transaction);
+  assert.equal(answer.status === "failed" && answer.code, "NO_SUCH_KEY");
+  assert.equal(proven.status === "failed" && proven.failure.code, "NO_SUCH_KEY");
+});
+
+test("an expired transaction is proven never to execute, for its own expiry only", async () => {
+  // The proof is available from two to ten minutes after the expiry.
+  const expiryMillis = (await reader.head()).timeMillis - 180_000n;
+  const { id } = await quorate.signTransaction(genesis, newSigner(), { operations: [], expiryMillis });
+  const receipt = await fetchReceipt({ tx: id, expiryMillis });
+  assert.equal(quorate.verifyTransaction(genesis, receipt, { id, expiryMillis }).status, "expired");
+  assert.throws(() => quorate.verifyTransaction(genesis, receipt, { id, expiryMillis: 1n }), { check: "claim" });
+});
+
+test("an absent key is proven, and says nothing about another key or table", async () => {
+  const key = unique();
+  const receipt = await fetchReceipt({ key });
+  const instance = { table: "quorum/instances", key, schema: InstanceSchema };
+  assert.equal(quorate.verifyKey(genesis, receipt, key).entry, undefined);
+  assert.throws(() => quorate.verifyKey(genesis, receipt, "other"), { check: "claim" });
+  assert.throws(() => quorate.verifyEntry(genesis, receipt, instance), { check: "claim" });
+  assert.throws(() => quorate.verifyDecision(genesis, receipt, key), { check: "claim" });
+});
+
+test("an entry of a table is proven from a pin", async () => {
+  const pin = await reader.head();
+  const about = { table: "quorum/instances", key: unique() };
+  await send(newSigner(), quorum.register({ instanceId: about.key }));
+  const receipt = await fetchReceipt(about, pin);
+  const verify = (pin: quorate.Pin) => quorate.verifyEntry(genesis, receipt, { ...about, schema: InstanceSchema }, pin);
+  assert.equal(verify(pin).entry?.id, about.key);
+  assert.throws(() => verify({ ...pin, id: pin.parent }), quorate.ReceiptRefusedError);
+});
+
+test("a decision is streamed, proven, and approved only by its own policy", async () => {
+  const [signer, instanceId, topic] = [newSigner(), unique(), unique()];
+  const policyOf = (elector: string) =>
+    quorate.parsePolicy(genesis, JSON.stringify({ chain: genesis.chainId, groups: [[elector]], quorum: "groups" }));
+  const policy = policyOf(instanceId);
+  const expected = { topic, value: "yes" };
+  const opened = await send(signer, quorum.register({ instanceId }), quorum.open({ decision: topic, ...policy.rules }));
+  const early = await fetchReceipt({ decision: topic });
+  assert.throws(() => quorate.requireApproval(policy, early, expected), { check: "closed" });
+
+  const filter = { topic: "decisions", decision: topic } as const;
+  const seen: quorate.Notification[] = [];
+  for await (const notification of reader.subscribe(filter, { fromHeight: opened.answer.height, bufferSize: 1 })) {
+    seen.push(notification);
+    if (seen.length === 1) await send(signer, quorum.vote({ instanceId, decision: topic, value: "yes" }));
+    if (seen.length === 3) break;
+  }
+  const names = seen.map(({ event }) => event.name);
+  assert.deepEqual(names, ["quorum.decision.opened", "quorum.vote.cast", "quorum.decision.made"]);
+  for await (const resumed of reader.subscribe(filter, { after: seen[1]! })) {
+    assert.deepEqual(resumed, seen[2]);
+    break;
+  }
+
+  const receipt = await fetchReceipt({ decision: topic });
+  assert.equal(quorate.verifyDecision(genesis, receipt, topic).decision?.unapprovedResult, "yes");
+  assert.throws(() => quorate.verifyDecision(genesis, receipt, "other"), { check: "claim" });
+  assert.deepEqual(quorate.requireApproval(policy, receipt, expected).approvers, [instanceId]);
+  assert.throws(() => quorate.requireApproval(policyOf("other"), receipt, expected), { check: "electors" });
+});

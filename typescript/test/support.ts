@@ -1,0 +1,77 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import {
+  fromHex,
+  InvalidPolicyError,
+  parseGenesis,
+  parsePin,
+  parsePolicy,
+  PolicyUnmetError,
+  ReceiptRefusedError,
+  requireApproval,
+  verifyAnyReceipt,
+  type Genesis,
+} from "@quorate/client";
+
+interface Verdict {
+  verdict: string;
+  check?: string;
+  block?: string;
+}
+
+/** A case of receipts.json or policies.json. */
+export interface Case extends Verdict {
+  name: string;
+  genesis: string;
+  receiptHex?: string;
+  receiptText?: string;
+  pin?: string;
+  policy?: string;
+  topic?: string;
+  value?: string;
+}
+
+/** npm runs scripts in the package's directory. */
+export const VECTORS = "../docs/spec/vectors";
+
+export function env(name: string): string {
+  return process.env[name] || assert.fail(`set the environment variable ${name}`);
+}
+
+export function vectors<T>(file: string): T[] {
+  const cases: T[] = JSON.parse(readFileSync(`${VECTORS}/${file}`, "utf8"));
+  assert.notEqual(cases.length, 0);
+  return cases;
+}
+
+export function genesisNamed(name: string): Genesis {
+  return parseGenesis(readFileSync(`${VECTORS}/genesis/${name}.json`));
+}
+
+export function receiptOf(given: Case) {
+  return given.receiptText ?? fromHex(given.receiptHex!);
+}
+
+export function summary({ verdict, check, block }: Verdict): string {
+  return [verdict, check, block].filter(Boolean).join(" ");
+}
+
+export function judge(given: Case): Verdict {
+  const genesis = genesisNamed(given.genesis);
+  try {
+    if (given.policy !== undefined) {
+      requireApproval(parsePolicy(genesis, given.policy), receiptOf(given), {
+        topic: given.topic!,
+        value: given.value!,
+      });
+      return { verdict: "approved" };
+    }
+    const { block } = verifyAnyReceipt(genesis, receiptOf(given), given.pin ? parsePin(given.pin) : undefined);
+    return { verdict: "proven", block: `${block.height}:${block.id}` };
+  } catch (error) {
+    if (error instanceof ReceiptRefusedError) return { verdict: "refused", check: error.check };
+    if (error instanceof PolicyUnmetError) return { verdict: "unmet", check: error.check };
+    if (error instanceof InvalidPolicyError) return { verdict: "invalid-policy" };
+    throw error;
+  }
+}

@@ -9,8 +9,8 @@ export type Json = null | boolean | number | bigint | string | Json[] | JsonObje
 export type JsonObject = { [member: string]: Json | undefined };
 
 const MAX_DEPTH = 128;
-/** Bounds the memory that hostile input takes. With real keys and hashes, 16 MiB hold under 700,000 values. */
-const MAX_VALUES = 1_000_000;
+/** Bounds the memory that hostile input takes (receipts.md, The JSON form). */
+const MAX_TOKENS = 2 ** 20;
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** Unlike `JSON.parse`, keeps integers exact and refuses repeated members. */
@@ -20,11 +20,12 @@ export function parseJson(content: Content, maxBytes: number): Json {
   const document: Json[] = [];
   const open: (Json[] | JsonObject)[] = [];
   let member = "";
-  let values = 0;
+  let tokens = 0;
 
   function add(value: Json): void {
-    wellFormed(++values <= MAX_VALUES, "it has too many values");
     const parent = open.at(-1) ?? document;
+    tokens += (value !== null && typeof value === "object" ? 2 : 1) + (Array.isArray(parent) ? 0 : 1);
+    wellFormed(tokens <= MAX_TOKENS, "it has too many values");
     if (Array.isArray(parent)) {
       parent.push(value);
     } else {

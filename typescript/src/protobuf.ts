@@ -11,7 +11,7 @@ import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { equal } from "./bytes.js";
 import { wellFormed } from "./errors.js";
 
-/** With real keys and hashes, the lists of a 10 MiB receipt have under 330,000 items. */
+/** receipts.md, The binary form. */
 const MAX_ITEMS = 400_000;
 
 /** Canonical for messages without maps, because protobuf-es writes fields in the order of their numbers. */

@@ -4,6 +4,7 @@ import { boolean, bytes, list, map, oneOf, openObject, optional, text, uint31, u
 
 /**
  * What a node says of a transaction. Signing the same operations anew is safe only after `failed` or `expired`.
+ * A Byzantine node can report both falsely: unless you trust the node, confirm them with `verifyTransaction`.
  *
  * - `pending`: it may still execute. Submit the same transaction again.
  * - `pruned`: it executed, but this node no longer knows whether it succeeded.

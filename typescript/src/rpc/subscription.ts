@@ -33,6 +33,9 @@ export type SubscribeOptions = ({ fromHeight: bigint } | { after: Position }) & 
   signal?: AbortSignal;
 };
 
+/** The buffer is also full at this length of its messages, since a single one may have megabytes. */
+const MAX_BUFFERED_LENGTH = 8 * 2 ** 20;
+
 const incoming = openObject({ params: optional(openObject({ height: uint63, index: uint31, event: anyObject })) });
 
 export async function* subscribe(
@@ -58,7 +61,8 @@ async function* untilFull(endpoint: Endpoint, filter: Filter, after: Position, c
   const { url, token, timeoutMillis } = endpoint;
   const protocols = token ? ["quorate", `bearer.${base64Encode(bytesOf(token), "url")}`] : [];
   const socket = new Socket(url.href.replace(/^http/, "ws"), protocols);
-  const buffer: Notification[] = [];
+  const buffer: { notification: Notification; length: number }[] = [];
+  let bufferedLength = 0;
   let ending: { error?: unknown } | undefined;
   let wake = () => {};
 
@@ -92,8 +96,10 @@ async function* untilFull(endpoint: Endpoint, filter: Filter, after: Position, c
     try {
       const { params } = readAnswer(data, incoming);
       if (!params || !isAfter(params, after)) return;
-      if (buffer.length >= capacity) return end();
-      buffer.push(params);
+      if (buffer.length >= capacity || bufferedLength >= MAX_BUFFERED_LENGTH) return end();
+      buffer.push({ notification: params, length: data.length });
+      bufferedLength += data.length;
+      after = { height: params.height, index: params.index };
       wake();
     } catch (error) {
       end(error);
@@ -106,7 +112,8 @@ async function* untilFull(endpoint: Endpoint, filter: Filter, after: Position, c
     while (true) {
       signal?.throwIfAborted();
       const next = buffer.shift();
-      if (next) yield next;
+      bufferedLength -= next?.length ?? 0;
+      if (next) yield next.notification;
       else if (ending?.error) throw ending.error;
       else if (ending) return;
       else await new Promise<void>((resolve) => (wake = resolve));

@@ -107,6 +107,34 @@ test("a full buffer closes the connection, and no event is lost or repeated", as
   assert.deepEqual(seen, ["1.0", "1.1", "1.2", "2.0", "2.1", "2.2"]);
 });
 
+test("a few long events fill the buffer too", { timeout: 60_000 }, async (t) => {
+  let closed: Promise<unknown> | undefined;
+  const event = { text: "x".repeat(2 ** 20) };
+  const { client } = await serveEvents(
+    t,
+    (socket) => {
+      closed = once(socket, "close");
+      for (let index = 0; index < 12; index++) socket.send(JSON.stringify({ params: { height: 1, index, event } }));
+    },
+    { timeoutMillis: 120_000 },
+  );
+  await client.subscribe(BLOCKS, { fromHeight: 1n }).next();
+  await closed;
+});
+
+test("an event that the node repeats is delivered once", async (t) => {
+  const { client } = await serveEvents(t, (socket, from) => {
+    replay(socket, from);
+    replay(socket, from);
+    socket.close(1013);
+  });
+  const seen: number[] = [];
+  await assert.rejects(async () => {
+    for await (const { index } of client.subscribe(BLOCKS, { fromHeight: 2n })) seen.push(index);
+  });
+  assert.deepEqual(seen, [0, 1, 2]);
+});
+
 test("a subscription resumes within a block, and yields its events before a lost connection", async (t) => {
   const { client } = await serveEvents(t, (socket, from) => {
     replay(socket, from);

@@ -6,7 +6,8 @@ import io.quorate.protocol.types.TransactionResult;
 
 /**
  * The status of a transaction, as reported by a node: executed, pending, expired or unknown. Only after {@link Expired}
- * is it safe to sign the same operations again. For a proof, fetch and verify a receipt.
+ * is it safe to sign the same operations again. A Byzantine node can report that falsely: unless you trust the node,
+ * verify a receipt first.
  */
 public sealed interface Submission {
     TransactionId id();

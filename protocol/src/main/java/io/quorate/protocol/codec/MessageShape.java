@@ -15,7 +15,13 @@ import java.util.Optional;
  * message cannot carry extra data.
  */
 public final class MessageShape {
-    private final String name;
+    /**
+ * The most items in all lists of a message, at any depth: the limits of nested lists multiply, and an item of two bytes
+ * takes hundreds on the heap (receipts.md, The binary form).
+ */
+private static final int MAX_ITEMS = 400_000;
+
+private final String name;
     private final List<Field> fields;
 
     private MessageShape(String name, List<Field> fields) {
@@ -72,18 +78,20 @@ public final class MessageShape {
      */
     void check(byte[] bytes) {
         try {
-            check(CodedInputStream.newInstance(bytes));
+            if (check(CodedInputStream.newInstance(bytes)) > MAX_ITEMS) {
+throw new IllegalArgumentException("a " + name + " has more than " + MAX_ITEMS + " list items"); }
         } catch (IOException e) {
             throw new IllegalArgumentException("a " + name + " is not a protobuf message: " + e.getMessage(), e);
         }
     }
 
-    private void check(CodedInputStream in) throws IOException {
+    /** Returns the number of list items. */
+private int check(CodedInputStream in) throws IOException { int items = 0;
         int[] counts = new int[fields.size()];
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             int at = indexOf(tag);
             Field field = fields.get(at);
-            counts[at]++;
+            counts[at]++; items += field.count() > 1 ? 1 : 0;
             if (counts[at] > field.count()) {
                 throw refused(field.number(), "occurs more than " + field.count() + " times");
             }
@@ -97,12 +105,10 @@ public final class MessageShape {
             }
             if (field.shape().isPresent()) {
                 int outer = in.pushLimit(length);
-                field.shape().get().check(in);
+                items += field.shape().get().check(in);
                 in.popLimit(outer);
             } else {
-                in.skipRawBytes(length);
-            }
-        }
+                in.skipRawBytes(length); } } return items;
     }
 
     private int indexOf(int tag) {

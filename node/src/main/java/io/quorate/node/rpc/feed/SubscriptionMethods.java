@@ -54,7 +54,7 @@ public final class SubscriptionMethods {
             @Doc("the first block to send; blocks that are final already are sent at once")
                     @Values(min = 0, max = Long.MAX_VALUE - 1, fallback = "the next block")
                     Optional<Long> fromHeight,
-            @Doc("the sender's key; required for the topic transactions")
+            @Doc("the address of the sender's key; required for the topic transactions")
                     @Values(min = Hash.SIZE, max = PublicKey.ADDRESS_BYTES)
                     Optional<Bytes> sender,
             @Doc("for the topic decisions: send only this decision") @Values(min = 1, max = 128)

@@ -15,7 +15,7 @@ import org.w3c.dom.Element;
  * dependency.
  */
 class ExampleTest {
-    /** The example program of docs/build/client.md. A test of the node module runs it against a network. */
+    /** The example program of docs/build/client.md. A test of e2e runs it against a network. */
     private static final Path PROGRAM = Path.of("..", "e2e/src/test/java/io/quorate/e2e/VoteAndVerify.java");
 
     private static final Path DOCUMENTED = Path.of("src/main/java/io/quorate/client/QuorateClient.java");

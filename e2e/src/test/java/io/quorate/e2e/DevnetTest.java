@@ -50,6 +50,7 @@ class DevnetTest {
 
     @Test
     void theDemonstrationEndsOnAllThreeValidators() throws Exception {
+        assertThat(Document.of("start.md").blocks("sh")).startsWith("scripts/quorate devnet\n");
         try (NodeProcess devnet = start("--exit-after-demo")) {
             assertThat(devnet.awaitEnd()).as(devnet.toString()).isZero();
 

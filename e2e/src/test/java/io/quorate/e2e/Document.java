@@ -1,7 +1,5 @@
 package io.quorate.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,13 +10,6 @@ import java.util.List;
 record Document(String text) {
     static Document of(String name) throws IOException {
         return new Document(Files.readString(Path.of("..", "docs", name)));
-    }
-
-    /** Removes the command that starts a node from a page's first block. Returns the rest, which waits for the node. */
-    static String waiting(String block) {
-        String start = "quorate --chain dev --tmp >node.log 2>&1 &\nNODE=http://127.0.0.1:9944\n";
-        assertThat(block).startsWith(start);
-        return block.substring(start.length());
     }
 
     /** The code blocks in a language, in order. */

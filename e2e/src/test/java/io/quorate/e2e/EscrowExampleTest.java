@@ -182,13 +182,14 @@ class EscrowExampleTest {
 
     /** The tutorial's block with this command, sent to alice. */
     private String documented(String command) throws IOException {
-        String block = Document.of("build/modules.md").blocks("sh").stream()
+        List<String> blocks = Document.of("build/modules.md").blocks("sh");
+        assertThat(blocks).as("the blocks that this test runs").hasSize(3);
+        return blocks.stream()
                 .filter(each -> each.contains(command))
                 .findFirst()
-                .orElseThrow();
-        return "GENESIS=genesis.json\n"
-                + block.replaceAll(
-                        "quorate (?!verify)\\w+", "$0 --rpc " + alice.client().url());
+                .orElseThrow()
+                .replace("net/genesis.json", "genesis.json")
+                .replaceAll("quorate (?!verify)\\w+", "$0 --rpc " + alice.client().url());
     }
 
     private String run(String lines) throws IOException, InterruptedException {

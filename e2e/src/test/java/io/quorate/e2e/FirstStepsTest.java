@@ -5,6 +5,7 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +16,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the documented command lines for a first network in three terminals. */
+/** Runs the commands of docs/start.md, except for the devnet, which {@link DevnetTest} runs. */
 class FirstStepsTest {
     private static final Pattern METRICS = Pattern.compile("serving metrics on http://127\\.0\\.0\\.1:(\\d+)/metrics");
+    private static final Pattern CURL = Pattern.compile("curl -sS localhost:(\\d+) -d '([^']*)'");
+    private static final Pattern PORT = Pattern.compile("\\b(?:(3033[3-5])|994[4-6])\\b");
 
     @TempDir
     private Path directory = Path.of("");
@@ -26,18 +29,24 @@ class FirstStepsTest {
     @Test
     void theDocumentedCommandLinesWorkInAnyOrderAndTheThirdValidatorCatchesUp() throws Exception {
         try (TestNetwork testNetwork = new TestNetwork(directory, "local", ALICE, BOB, CHARLIE)) {
+            Document page = Document.of("start.md");
+            List<List<String>> blocks = page.blocks("sh").stream()
+                    .map(block -> withFreePorts(block, testNetwork.members()).lines().toList())
+                    .toList();
+            assertThat(blocks).hasSize(6);
+            List<String> nodes = blocks.get(1);
             Member alice = testNetwork.member(ALICE);
             Member charlie = testNetwork.member(CHARLIE);
             List<Member> two = List.of(testNetwork.member(BOB), alice);
             for (Member member : two) {
-                testNetwork.start(member, List.of());
+                start(testNetwork, member, nodes);
             }
             for (Member member : two) {
                 testNetwork.awaitAnswer(member);
                 testNetwork.awaitHeight(member, 5);
             }
 
-            testNetwork.start(charlie, List.of());
+            start(testNetwork, charlie, nodes);
             testNetwork.awaitAnswer(charlie);
             long height = testNetwork.height(alice);
             testNetwork.awaitHeight(charlie, height);
@@ -50,8 +59,59 @@ class FirstStepsTest {
             assertThat(testNetwork.members().stream().map(testNetwork::process).map(FirstStepsTest::metricsPort))
                     .doesNotHaveDuplicates();
 
+            assertThat(post(blocks.get(2))).contains("instance-1", "instance-2", "instance-3");
+            assertThat(post(blocks.get(3))).contains("\"finalDecision\":\"yes\"");
+            testNetwork.awaitHeight(charlie, testNetwork.height(testNetwork.member(BOB)));
+            assertThat(post(blocks.get(4))).contains("DECIDED", "instance-1", "instance-2");
+            List<String> proof = blocks.get(5);
+            assertThat(proof).hasSize(2);
+            run(proof.get(0));
             stopsCleanly(testNetwork);
+            Walkthrough.assertShows(run(proof.get(1)), page.blocks("text").get(0));
         }
+    }
+
+    private static String withFreePorts(String block, List<Member> members) {
+        return PORT.matcher(block)
+                .replaceAll(match -> {
+                    int port = Integer.parseInt(match.group());
+                    return String.valueOf(
+                            match.group(1) == null
+                                    ? members.get(port - 9944).rpc()
+                                    : members.get(port - 30333).peers());
+                });
+    }
+
+    private List<String> arguments(String line) {
+        assertThat(line).startsWith("scripts/quorate ");
+        return Stream.of(line.split(" "))
+                .skip(1)
+                .map(word -> word.replace("/tmp/", directory + "/"))
+                .toList();
+    }
+
+    private void start(TestNetwork testNetwork, Member member, List<String> lines) throws IOException {
+        String line = lines.get(testNetwork.members().indexOf(member));
+        testNetwork.startExactly(member, arguments(line + " --exit-with-parent"));
+    }
+
+    private String run(String line) {
+        CommandResult result = CommandResult.of(arguments(line).toArray(String[]::new));
+        assertThat(result.status()).as("%s: %s", line, result).isZero();
+        return result.out();
+    }
+
+    /** Sends the requests of these curl lines from Java, because the default tier needs no other program. */
+    private static String post(List<String> lines) throws IOException, InterruptedException {
+        StringBuilder results = new StringBuilder();
+        for (String line : lines) {
+            Matcher curl = CURL.matcher(line);
+            assertThat(curl.matches()).as(line).isTrue();
+            Rpc.Answer answer = new Rpc(Integer.parseInt(curl.group(1))).post(curl.group(2));
+            assertThat(answer.json().has("result")).as("%s: %s", line, answer).isTrue();
+            results.append(answer.json().get("result"));
+        }
+        return results.toString();
     }
 
     private static String metricsPort(NodeProcess process) {

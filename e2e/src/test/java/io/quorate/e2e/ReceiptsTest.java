@@ -20,6 +20,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies receipts of three real nodes with only the program and the genesis file. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -243,23 +245,13 @@ class ReceiptsTest {
         }
     }
 
-    /** Runs the commands of the documentation's pages in order, only with another node address. */
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"build/release-gate.md", "build/verifying.md", "build/client.md"})
     @Execution(ExecutionMode.CONCURRENT)
-    void theCommandsInTheDocumentationWork(@TempDir Path directory) throws Exception {
+    void theCommandsOfAPagePrintWhatItShows(String page, @TempDir Path directory) throws Exception {
         Programs.require("curl", "apt-get install curl");
         Programs.require("jq", "apt-get install jq");
-        Shell shell = Shell.in(directory);
-        String address = SharedNodes.dev().client().url().toString().replaceFirst("/$", "");
-        for (String page : List.of("build/verifying.md", "build/client.md")) {
-            List<String> blocks = new ArrayList<>(Document.of(page).blocks("sh"));
-            blocks.set(0, Document.waiting(blocks.get(0)));
 
-            Programs.Ran ran = shell.run("set -x\nNODE=" + address + "\n" + String.join("\n", blocks));
-
-            assertThat(ran.status()).as("%s: %s", page, ran).isZero();
-            assertThat(ran.out())
-                    .contains(page.equals("build/client.md") ? "registered sensor-2" : "REFUSED at check proof");
-        }
+        Walkthrough.follow(Document.of(page), Shell.in(directory), testNetwork.members());
     }
 }

@@ -72,6 +72,11 @@ final class TestNetwork implements AutoCloseable {
             words.addAll(List.of("--bootnodes", bootnode.address()));
         }
         words.addAll(more);
+        startExactly(member, words);
+    }
+
+    /** Starts a validator with this whole command line, which must name the member's ports. */
+    void startExactly(Member member, List<String> words) throws IOException {
         running.put(
                 member,
                 NodeProcess.start(

@@ -77,46 +77,23 @@ class VotingOverRpcTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void theCommandsInVotingMdWork() throws Exception {
-        Document page = Document.of("build/voting.md");
-        List<String> blocks = page.blocks("sh");
-        assertThat(blocks).hasSize(14);
-        List<String> refused = page.blocks("sh refused");
-        assertThat(refused).hasSize(2);
+        String printed = Walkthrough.follow(
+                Document.of("build/voting.md"), shell, List.of(SharedNodes.dev().member()));
 
-        scriptSucceeds(Document.waiting(blocks.get(0)) + blocks.get(1));
-        assertThat(scriptSucceeds(blocks.get(2)))
-                .contains("decided: \"soup\"", "DECIDED: \"soup\"", "tally      \"soup\" 2");
-        assertThat(scriptSucceeds(blocks.get(3)))
-                .contains("3 listed: ann, ben, cleo", "supermajority: weight 2 of 3", "OPEN", "\"yes\" 1, \"no\" 1");
-        assertThat(scriptSucceeds(blocks.get(4))).contains("commitment 1 on \"chair\"", "commitment 2 on \"chair\"");
-        Programs.Ran early = runScript(refused.get(0));
-        assertThat(early.status()).as(early.toString()).isEqualTo(1);
-        assertThat(early.err()).contains("TOO_EARLY", "nothing was sent").hasLineCount(1);
-        assertThat(scriptSucceeds(blocks.get(5)))
-                .contains("decided: \"red\"", "DECIDED: \"red\"", "tally      \"red\" 2", "revealed");
-        Programs.Ran late = runScript(blocks.get(6)); // the block's last command is refused by now and reports it
-        assertThat(late.status()).as(late.toString()).isZero();
-        assertThat(late.out()).contains("registered dora").endsWith("the commits of chair are over\n");
-        assertThat(late.err().lines()).as(late.toString()).hasSize(1);
-        assertThat(scriptSucceeds(blocks.get(7))).contains("final in block", "DECIDED: \"blue\"");
-        assertThat(scriptSucceeds(blocks.get(8)))
-                .contains("4 listed in 2 groups: (acme.ann, acme.ben), (globex.cleo, globex.dan)")
-                .contains("groups: 2 of 2, each with 1 or more votes for the same value");
-        assertThat(scriptSucceeds(blocks.get(9))).contains("decided: \"approve\"");
-        Programs.Ran gate = runScript(blocks.get(10)); // says on standard error which file it wrote
-        assertThat(gate.status()).as(gate.toString()).isZero();
-        assertThat(gate.out())
-                .contains(
-                        "PASSED: \"release-7\" is decided: \"approve\", and meets the policy (proven from genesis only)")
-                .contains("APPROVED: \"release-7\"")
-                .containsPattern("vote +globex.cleo +\"approve\"")
-                .contains("proven: decision \"release-7\" is DECIDED");
+        assertThat(printed)
+                .containsSubsequence(
+                        "decided: \"soup\"",
+                        "commitment 1 on \"chair\"",
+                        "commitment 2 on \"chair\"",
+                        "decided: \"red\"",
+                        "registered dora",
+                        "final in block",
+                        "registered alice/ci",
+                        "by member \"alice\"",
+                        "decided: \"approve\"",
+                        "registered alice/eva in block",
+                        "revoked alice/ci");
         assertBallotsArePrivate();
-
-        assertThat(scriptSucceeds(blocks.get(11))).contains("registered alice/eva", "registered alice/ci");
-        assertThat(scriptSucceeds(blocks.get(12))).contains("by member \"alice\"", "decided: \"approve\"");
-        assertThat(runScript(refused.get(1)).err()).contains("NOT_OWNER");
-        assertThat(scriptSucceeds(blocks.get(13))).contains("registered alice/eva in block", "revoked alice/ci");
     }
 
     /** verifying.md, The trusted block. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.p2p.identity.PeerIds;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,9 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that citations between the code and the documentation are complete and correct. */
@@ -23,18 +21,19 @@ class CitationTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^(#{1,4}) (.+?)\\s*$");
     private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
+    private static final Pattern PAGE_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
+    private static final String MANUAL = "docs/.*\\.md";
 
     private static final Pattern BOOTNODE = Pattern.compile("--bootnodes /ip4/127\\.0\\.0\\.1/tcp/30333/p2p/(\\w+)");
 
-    private final Path root = root();
     private final Map<String, List<String>> headings = headings("#{1,4}");
 
     @Test
-    void everyRuleOfConsensusIsCitedWhereItIsApplied() throws IOException {
+    void everyRuleOfConsensusIsCitedWhereItIsApplied() {
         TreeSet<String> uncited = new TreeSet<>(headings("###").get("consensus.md"));
         assertThat(uncited).as("the rules of consensus.md").contains("Notarize", "Persist before send");
-        for (Path file : sourcesOf("protocol")) {
-            Citations.in(Files.readString(file), headings).stream()
+        for (Path file : SourceTree.files("protocol/src/main/java/.*\\.java")) {
+            Citations.in(SourceTree.read(file), headings).stream()
                     .filter(citation -> citation.page().equals("consensus.md"))
                     .forEach(citation -> citation.headings().forEach(uncited::remove));
         }
@@ -42,33 +41,60 @@ class CitationTest {
     }
 
     @Test
-    void everyCitationNamesAPageAndARuleThatExist() throws IOException {
+    void everyCitationNamesAPageAndARuleThatExist() {
         List<String> wrong = new ArrayList<>();
-        for (Path file : sourcesOf("")) {
-            for (Citations.Citation citation : Citations.in(Files.readString(file), headings)) {
+        for (Path file : SourceTree.files("[^/]+/src/main/java/.*\\.java")) {
+            for (Citations.Citation citation : Citations.in(SourceTree.read(file), headings)) {
                 if (!headings.containsKey(citation.page())) {
-                    wrong.add(root.relativize(file) + " cites docs/" + citation.page() + ", which is not there");
+                    wrong.add(file + " cites docs/" + citation.page() + ", which is not there");
                 }
                 citation.unknown()
                         .ifPresent(name -> wrong.add(
-                                root.relativize(file) + " cites no heading of " + citation.page() + " with: " + name));
+                                file + " cites no heading of " + citation.page() + " with: " + name));
             }
         }
         assertThat(wrong).isEmpty();
     }
 
     @Test
-    void everyLinkBetweenPagesIsValid() throws IOException {
-        List<String> wrong = new ArrayList<>();
-        for (Path page : pages()) {
-            Matcher link = LINK.matcher(Files.readString(page));
-            while (link.find()) {
-                if (!link.group(1).contains("://") && !linkExists(page, link.group(1))) {
-                    wrong.add(root.relativize(page) + " links to " + link.group(1));
-                }
-            }
-        }
-        assertThat(wrong).isEmpty();
+    void everyLinkInAMarkdownFileIsValid() {
+        assertThat(SourceTree.files(".*\\.md").stream()
+                        .flatMap(page -> links(page).stream()
+                                .filter(link -> !linkExists(page, link))
+                                .map(link -> page + " links to " + link)))
+                .isEmpty();
+    }
+
+    @Test
+    void everyPageThatCodeScriptsOrConfigurationNameExists() {
+        String named = "(?!.*/src/test/)(.*/src/.*|(scripts|config|deploy|\\.ci|\\.github|\\.mvn)/.*|Dockerfile|.*pom\\.xml)";
+        assertThat(SourceTree.files(named).stream()
+                        .flatMap(file -> PAGE_PATH
+                                .matcher(SourceTree.read(file))
+                                .results()
+                                .map(MatchResult::group)
+                                .filter(path -> !linkExists(Path.of("README.md"), path))
+                                .map(path -> file + " names " + path)))
+                .isEmpty();
+    }
+
+    /** Code cites a page by its file name alone. */
+    @Test
+    void noTwoPagesHaveOneName() {
+        assertThat(SourceTree.files(MANUAL))
+                .map(page -> page.getFileName().toString())
+                .filteredOn(name -> !name.equals("README.md"))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void theIndexLinksToEveryPage() {
+        Path index = Path.of("docs/README.md");
+        List<Path> linked = links(index).stream().map(link -> fileOf(index, link)).toList();
+        assertThat(SourceTree.files(MANUAL))
+                .filteredOn(page -> !page.equals(index) && !linked.contains(page))
+                .as("pages that %s does not link to", index)
+                .isEmpty();
     }
 
     @Test
@@ -99,20 +125,33 @@ class CitationTest {
     }
 
     @Test
-    void theBootnodeInTheReadmeIsAlice() throws IOException {
+    void theBootnodeOfTheFirstNetworkIsAlice() {
         String id = PeerIds.of(DevelopmentKeys.ALICE.node().publicKey()).text();
-        Matcher bootnode = BOOTNODE.matcher(Files.readString(root.resolve("README.md")));
-        assertThat(bootnode.results().map(match -> match.group(1)))
-                .as("the peer ids in the README's bootnodes")
+        assertThat(SourceTree.files("README\\.md|docs/start\\.md").stream()
+                        .flatMap(page -> BOOTNODE.matcher(SourceTree.read(page)).results())
+                        .map(match -> match.group(1)))
                 .isNotEmpty()
                 .containsOnly(id);
     }
 
-    private boolean linkExists(Path page, String target) throws IOException {
+    /** The targets of a page's links within the repository. */
+    private static List<String> links(Path page) {
+        return LINK.matcher(prose(page))
+                .results()
+                .map(link -> link.group(1))
+                .filter(target -> !target.contains("://"))
+                .toList();
+    }
+
+    private static Path fileOf(Path page, String target) {
+        String path = target.split("#", 2)[0];
+        return path.isEmpty() ? page : page.resolveSibling(path).normalize();
+    }
+
+    private static boolean linkExists(Path page, String target) {
         int hash = target.indexOf('#');
-        String path = hash < 0 ? target : target.substring(0, hash);
-        Path file = path.isEmpty() ? page : page.resolveSibling(path).normalize();
-        if (!Files.exists(file)) {
+        Path file = fileOf(page, target);
+        if (!Files.exists(SourceTree.ROOT.resolve(file))) {
             return false;
         }
         return hash < 0
@@ -125,63 +164,21 @@ class CitationTest {
 
     private Map<String, List<String>> headings(String level) {
         Map<String, List<String>> byPage = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(root.resolve("docs"))) {
-            for (Path file :
-                    files.filter(path -> path.toString().endsWith(".md")).toList()) {
-                byPage.put(file.getFileName().toString(), headingsOf(file, level));
-            }
-        } catch (IOException e) {
-            throw new AssertionError("the documentation can't be read", e);
+        for (Path page : SourceTree.files(MANUAL)) {
+            byPage.put(page.getFileName().toString(), headingsOf(page, level));
         }
         return byPage;
     }
 
-    private static List<String> headingsOf(Path file, String level) throws IOException {
-        String prose = FENCE.matcher(Files.readString(file)).replaceAll("");
-        return HEADING.matcher(prose)
+    private static List<String> headingsOf(Path file, String level) {
+        return HEADING.matcher(prose(file))
                 .results()
                 .filter(match -> match.group(1).matches(level))
                 .map(match -> match.group(2))
                 .toList();
     }
 
-    private List<Path> pages() throws IOException {
-        List<Path> pages = new ArrayList<>();
-        try (Stream<Path> top = Files.list(root);
-                Stream<Path> docs = Files.walk(root.resolve("docs"))) {
-            Stream.concat(top, docs)
-                    .filter(path -> path.toString().endsWith(".md"))
-                    .forEach(pages::add);
-        }
-        return pages;
-    }
-
-    /** The main source files of the modules whose name starts with this prefix. */
-    private List<Path> sourcesOf(String name) throws IOException {
-        List<Path> sources = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(root)) {
-            for (Path main : modules.filter(
-                            module -> module.getFileName().toString().startsWith(name))
-                    .map(module -> module.resolve("src/main/java"))
-                    .filter(Files::isDirectory)
-                    .toList()) {
-                try (Stream<Path> files = Files.walk(main)) {
-                    files.filter(path -> path.toString().endsWith(".java")).forEach(sources::add);
-                }
-            }
-        }
-        assertThat(sources).as("main sources under " + root).hasSizeGreaterThan(50);
-        return sources;
-    }
-
-    private static Path root() {
-        Path at = Path.of("").toAbsolutePath();
-        while (at != null && !Files.exists(at.resolve("docs/spec/consensus.md"))) {
-            at = at.getParent();
-        }
-        if (at == null) {
-            throw new AssertionError("docs/spec/consensus.md is in no directory above the working directory");
-        }
-        return at;
+    private static String prose(Path page) {
+        return FENCE.matcher(SourceTree.read(page)).replaceAll("");
     }
 }

@@ -14,6 +14,7 @@ import io.quorate.client.Approval;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.Statement;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 
@@ -62,7 +63,8 @@ record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
 
     private void show(Outcome outcome) {
         if (outcome instanceof Outcome.Refused refused) {
-            terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason());
+            String hint = refused.check() == Check.CHAIN ? "; check that --chain names the network you trust" : "";
+            terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason() + hint);
             return;
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;

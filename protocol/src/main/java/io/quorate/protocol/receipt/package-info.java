@@ -1,6 +1,6 @@
 /**
  * Builds and verifies receipts, which anybody can check offline: see {@link io.quorate.protocol.types.Receipt} and
- * docs/build/verifying.md.
+ * docs/spec/receipts.md.
  *
  * <pre>
  *   genesis (or a checkpoint) -> its set -> step -> ... -> step: certified header -> parent -> ... -> header -> the claim

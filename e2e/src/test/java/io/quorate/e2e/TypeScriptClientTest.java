@@ -1,0 +1,86 @@
+package io.quorate.e2e;
+
+import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Collectors;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.Map;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.quorate.client.Approval;
+import io.quorate.protocol.receipt.Check;
+
+/** The second implementation of the formats, against the vectors, the Java verifier and real nodes. */
+class TypeScriptClientTest {
+private static final Path CHAINS = Path.of("..", "config", "chains").toAbsolutePath();
+
+private static Shell shell;
+
+/** The page builds the package and runs its example, here in a copy of the repository that has no Java. */
+@BeforeAll
+static void followThePage(@TempDir Path directory) throws Exception {
+Programs.require("npm", "apt-get install nodejs npm");
+shell = Shell.in(directory);
+run("(cd '" + Path.of("..").toAbsolutePath() + "' && tar -c --exclude=typescript/{node_modules,build,dist}"
++ " typescript docs config/chains */src/main/proto .editorconfig) | tar -x");
+Walkthrough.follow(Document.of("build/typescript.md"), shell, SharedNodes.local().members());
+}
+
+@Test
+void itPassesTheVectorsAndItsUnitTests() throws Exception { runTests("", "test"); }
+
+@Test
+void itsSourcesAreFormatted() throws Exception { run("npm --prefix typescript run format:check"); }
+
+@Test
+void bothVerifiersAgreeOnMutatedReceiptsThatReachEveryCheck() throws Exception {
+Path cases = shell.directory().resolve("mutated.jsonl");
+Map<String, Integer> verdicts = new MutatedReceipts(48).write(cases, MutatedReceipts.COUNT);
+
+assertThat(verdicts.keySet()).contains("proven", "approved", "invalid-policy")
+.containsAll(Stream.of(Check.values()).map(check -> "refused " + check.id()).toList())
+.containsAll(Stream.of(Approval.Demand.values()).map(demand -> "unmet " + demand.id()).toList());
+assertThat(runTests("QUORATE_CASES='" + cases + "'", "test:agreement")).contains("10000 cases agree");
+}
+
+@Test
+void itWritesAtOneValidatorAndReadsAtAnother() throws Exception {
+runTests(environment(SharedNodes.local(), CHAINS.resolve("local.json")), "test:network");
+}
+
+@Test
+void aNodeExecutesTransactionsOfEachSchemeAndOfABrowser(@TempDir Path directory) throws Exception {
+Path chromium = Programs.require("chromium", "apt-get install --no-install-recommends chromium");
+ObjectNode genesis = (ObjectNode) Rpc.JSON.readTree(CHAINS.resolve("dev.json").toFile());
+genesis.put("scheme", "ed25519,ml-dsa-65,ed25519+ml-dsa-65").put("maxBlockBytes", 8_000_000);
+Path file = Files.writeString(directory.resolve("genesis.json"), genesis.toString());
+try (TestNetwork network = new TestNetwork(directory, file.toString(), DevelopmentKeys.ALICE)) {
+network.startAll();
+network.awaitHeight(network.member(DevelopmentKeys.ALICE), 1);
+
+runTests(environment(network, file), "test:network");
+runTests(environment(network, file) + " CHROMIUM='" + chromium + "'", "test:browser");
+}
+}
+
+private static String environment(TestNetwork network, Path genesis) {
+return network.members().stream().map(member -> member.client().url().toString())
+.collect(Collectors.joining(",", "QUORATE_GENESIS='" + genesis + "' QUORATE_RPC=", ""));
+}
+
+private static String runTests(String environment, String script) throws IOException, InterruptedException {
+String out = run(environment + " npm --prefix typescript run " + script);
+assertThat(out).containsPattern("pass [1-9]").contains("skipped 0");
+return out;
+}
+
+private static String run(String line) throws IOException, InterruptedException {
+Programs.Ran ran = shell.run(line);
+assertThat(ran.status()).as("%s: %s", line, ran).isZero();
+return ran.out();
+}
+}

@@ -1,17 +1,8 @@
 # syntax=docker/dockerfile:1
 #
-# The image of a Quorate node.
+# The image of a Quorate node: see docs/operate/containers.md.
 #
-#   docker build -t quorate .
-#   docker run --rm quorate --help
-#   docker run -d --name alice -v alice:/var/lib/quorate -p 30333:30333 -p 127.0.0.1:9944:9944 \
-#       quorate --alice --validator --chain local --rpc-external --rpc-behind-proxy
-#
-# The node takes three quarters of the limit of docker run --memory, from 512MB to 4GB. QUORATE_MEMORY sets another size.
-#
-# The RPC listens on the container's own loopback address unless --rpc-external is given. That needs --rpc-tls-cert, or
-# --rpc-behind-proxy as here: then the port speaks plain HTTP, so publish it on loopback only. Callers send a token, such
-# as the one in rpc-token of the base path: see docs/operate/rpc-access.md.
+#   docker build -t quorate --build-arg COMMIT=$(git rev-parse --short=10 HEAD) .
 
 FROM debian:bookworm-slim AS build
 # The packages' alternatives link manual pages into this directory, which the slim image lacks.
@@ -21,11 +12,12 @@ RUN mkdir -p /usr/share/man/man1 \
  && rm -rf /var/lib/apt/lists/*
 WORKDIR /src
 COPY . .
-# The tests have their own command; the image is built from what has passed them.
-RUN --mount=type=cache,target=/root/.m2 \
-    mvn -B -ntp -pl cli -am -DskipTests pre-integration-test \
- && mkdir -p /opt/quorate \
- && tar -xzf cli/target/quorate-*.tar.gz --strip-components=1 -C /opt/quorate
+# The context has no .git, so only this argument can tell quorate --version the commit.
+ARG COMMIT=unknown
+# No tests, gates or Debian package: the image is built from sources that have passed them.
+RUN --mount=type=cache,target=/root/.m2,sharing=locked \
+    mvn -B -ntp -pl cli -am -Dquick -Djdeb.skip "-Dgit.commit.id.abbrev=$COMMIT" pre-integration-test \
+ && mv cli/target/quick/quorate-*/quorate-* /opt/quorate
 
 FROM debian:bookworm-slim
 RUN mkdir -p /usr/share/man/man1 \

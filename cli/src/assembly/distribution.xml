@@ -19,7 +19,7 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${project.build.directory}/lib</directory>
+      <directory>${project.basedir}/target/lib</directory>
       <outputDirectory>lib</outputDirectory>
       <excludes>
         <exclude>rocksdbjni-*.jar</exclude>
@@ -35,10 +35,18 @@
       <directory>${project.basedir}/../docs</directory>
       <outputDirectory>docs</outputDirectory>
     </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../config</directory>
+      <outputDirectory>config</outputDirectory>
+      <includes>
+        <include>grafana/*</include>
+        <include>prometheus/*</include>
+      </includes>
+    </fileSet>
   </fileSets>
   <files>
     <file>
-      <source>${project.build.directory}/${project.build.finalName}.jar</source>
+      <source>${project.basedir}/target/${project.build.finalName}.jar</source>
     </file>
     <file>
       <source>${project.basedir}/../LICENSE</source>

@@ -87,12 +87,14 @@ class LauncherTest {
         assertThat(ran.out()).startsWith("-Dall -Dyes -Xmx1g -cp ").endsWith("io.quorate.cli.Main --alice\n");
     }
 
+    /** Java would run the archive's old classes if the new jar also had the same size. */
     @Test
-    void aClassArchiveIsUsedUnlessTheJarIsNewer() throws Exception {
-        Path archive = Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
+    void aClassArchiveIsUsedUntilTheJarIsReplacedEvenByOneWithTheSameTime() throws Exception {
+        Path jar = Files.setLastModifiedTime(home.resolve("cli-1.jar"), FileTime.from(Instant.EPOCH));
+        Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
         assertThat(launch("node").out()).contains("SharedArchiveFile");
 
-        Files.setLastModifiedTime(archive, FileTime.from(Instant.EPOCH));
+        Files.setLastModifiedTime(Files.writeString(jar, "another build"), FileTime.from(Instant.EPOCH));
         assertThat(launch("node").out()).doesNotContain("SharedArchiveFile");
     }
 

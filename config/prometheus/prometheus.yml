@@ -1,5 +1,5 @@
-# Scrapes the validators of a local network: prometheus --config.file=config/prometheus/prometheus.yml
-# Replace the targets by your nodes' addresses and metrics ports (--prometheus-port).
+# Scrapes the nodes that targets.yml lists: prometheus --config.file=config/prometheus/prometheus.yml
+# This file is the same for every network, and each network brings its own targets.yml.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s
@@ -9,8 +9,5 @@ rule_files:
 
 scrape_configs:
   - job_name: quorate
-    static_configs:
-      - targets:
-          - 127.0.0.1:9615
-          - 127.0.0.1:9616
-          - 127.0.0.1:9617
+    file_sd_configs:
+      - files: [targets.yml]

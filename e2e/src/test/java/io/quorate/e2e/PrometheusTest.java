@@ -1,6 +1,5 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a real Prometheus with our configuration, alerts and dashboard over three nodes. */
+/** Runs a real Prometheus with our configuration, alerts and dashboard over three nodes, all as compose.yaml has them. */
 @TestInstance(Lifecycle.PER_CLASS)
 class PrometheusTest {
     private static final Path CONFIG = Path.of("..", "config");
@@ -41,7 +40,7 @@ class PrometheusTest {
     private final HttpClient http = HttpClient.newHttpClient();
     private final int port = TestPorts.free();
     private Path directory = Path.of("");
-    private TestNetwork testNetwork = new TestNetwork(directory, "local");
+    private final ComposeProcesses services = new ComposeProcesses();
     private List<Process> prometheus = List.of();
 
     @BeforeAll
@@ -49,14 +48,12 @@ class PrometheusTest {
         Path program = Programs.require("prometheus", INSTALL);
         Programs.require("promtool", INSTALL);
         directory = shared;
-        testNetwork = SharedNodes.local();
+        services.startValidators(shared);
         Files.copy(CONFIG.resolve("prometheus").resolve("alerts.yml"), shared.resolve("alerts.yml"));
-        prometheus = List.of(new ProcessBuilder(
-                        program.toString(),
-                        "--config.file=" + scrapeFile(),
-                        "--storage.tsdb.path=" + shared.resolve("tsdb"),
-                        "--web.listen-address=127.0.0.1:" + port,
-                        "--log.level=warn")
+        List<String> command =
+                new ArrayList<>(List.of(program.toString(), "--web.listen-address=127.0.0.1:" + port, "--log.level=warn"));
+        command.addAll(services.preparePrometheus(shared.resolve("prometheus")));
+        prometheus = List.of(new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log().toFile())
                 .start());
@@ -72,6 +69,7 @@ class PrometheusTest {
 
     @AfterAll
     void stop() throws InterruptedException {
+        services.close();
         for (Process process : prometheus) {
             process.destroy();
             if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
@@ -80,28 +78,15 @@ class PrometheusTest {
         }
     }
 
-    /** Our configuration with the ports of these nodes, and a scrape each second. */
-    private Path scrapeFile() throws IOException {
-        String text = Files.readString(CONFIG.resolve("prometheus").resolve("prometheus.yml"));
-        List<Member> members = testNetwork.members();
-        for (int i = 0; i < members.size(); i++) {
-            String target = "127.0.0.1:" + (9615 + i);
-            assertThat(text).contains(target);
-            text = text.replace(target, "127.0.0.1:" + members.get(i).metrics());
-        }
-        assertThat(text).contains("scrape_interval: 5s", "evaluation_interval: 5s");
-        return Files.writeString(directory.resolve("prometheus.yml"), text.replace("_interval: 5s", "_interval: 1s"));
-    }
-
     private Path log() {
         return directory.resolve("prometheus.log");
     }
 
     private String state() {
         try {
-            return Files.readString(log()) + "\n" + testNetwork;
+            return Files.readString(log()) + "\n" + services;
         } catch (IOException e) {
-            return e + "\n" + testNetwork;
+            return e + "\n" + services;
         }
     }
 
@@ -164,6 +149,23 @@ class PrometheusTest {
     }
 
     @Test
+    void aPublishedRpcPortLetsEverybodyReadButNotUseTheNodesKeys() throws Exception {
+        for (Member member : services.members()) {
+            assertThat(callFromOutside(member, "chain.head", Map.of()).at("/result/height").asLong()).isPositive();
+            assertThat(callFromOutside(member, "kv.put", Map.of("key", "k", "value", "v")).at("/error/code").asInt())
+                    .isEqualTo(-32_007);
+        }
+    }
+
+    private JsonNode callFromOutside(Member member, String method, Map<String, ?> parameters) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + ComposeProcesses.OUTSIDE + ":" + member.rpc()))
+                .version(HttpClient.Version.HTTP_1_1)
+                .POST(HttpRequest.BodyPublishers.ofString(Rpc.body(method, parameters)))
+                .build();
+        return Rpc.JSON.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+    }
+
+    @Test
     void allTargetsAreUp() throws Exception {
         Await.until("all targets to be scraped", this::state, () -> {
             try {
@@ -186,9 +188,8 @@ class PrometheusTest {
         int[] calls = {0};
 
         Await.until("the metrics " + missing, () -> "missing: " + missing + "\n" + state(), () -> {
-            for (Member member : testNetwork.members()) {
-                var unused = testNetwork
-                        .client(member)
+            for (Member member : services.members()) {
+                var unused = member.client()
                         .result("kv.put", Map.of("key", member.name() + calls[0]++, "value", "x".repeat(10_000)));
             }
             missing.removeAll(scraped());
@@ -211,8 +212,7 @@ class PrometheusTest {
         int[] calls = {0};
         Await.until("all to be well by the alert rules", () -> rules() + "\n" + state(), () -> {
             try {
-                var unused = testNetwork
-                        .client(testNetwork.member(ALICE))
+                var unused = services.members().get(0).client()
                         .result("kv.put", Map.of("key", "well-" + calls[0]++, "value", "x"));
                 boolean allFinalize = data(finalizing).path("result").size() == 3;
                 Map<String, String> states = rules();
@@ -275,7 +275,7 @@ class PrometheusTest {
 
     @Test
     void promtoolAcceptsTheMetrics() throws Exception {
-        for (Member member : testNetwork.members()) {
+        for (Member member : services.members()) {
             String metrics = new Rpc(member.metrics()).get("/metrics").body();
             assertThat(metrics).contains("finality_height");
 

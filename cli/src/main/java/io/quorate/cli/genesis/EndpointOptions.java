@@ -64,6 +64,11 @@ final class EndpointOptions {
         }
     }
 
+    /** Whether the nodes find each other by the names of their services in a compose file. */
+    boolean inContainers() {
+        return hosts.isEmpty();
+    }
+
     /** One endpoint for each of these names, which are also the default hosts. */
     List<Endpoint> endpoints(List<String> names) {
         int count = names.size();

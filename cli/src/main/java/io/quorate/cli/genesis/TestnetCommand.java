@@ -103,7 +103,9 @@ public final class TestnetCommand implements Callable<Integer> {
                 write(machine, bytes, genesis);
             }
             writeFile(output.resolve("genesis.json"), bytes);
-            writeFile(output.resolve("compose.yaml"), compose(machines));
+            if (endpoints.inContainers()) {
+                writeContainers(machines);
+            }
         } catch (IOException e) {
             throw OperatorException.failure("cannot write to " + output + ": " + FileErrors.reason(e), e);
         }
@@ -182,38 +184,13 @@ public final class TestnetCommand implements Callable<Integer> {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private byte[] compose(List<Machine> machines) throws IOException {
+    private void writeContainers(List<Machine> machines) throws IOException {
         // Only the current user can read the directories, so the containers run as that user.
         String user = Files.getAttribute(output, "unix:uid") + ":" + Files.getAttribute(output, "unix:gid");
-        StringBuilder text = new StringBuilder(
-                "# Runs all validators on one machine, from the image quorate (docker build -t quorate .):"
-                        + " docker compose up\n"
-                        + "# RPC and metrics are published on this machine's loopback only, without TLS. Commands take\n"
-                        + "# --rpc-token-file validator-1/data/rpc-token, and so on.\n"
-                        + "services:\n");
-        IntStream.range(0, machines.size()).forEach(i -> {
-            String machine = machines.get(i).name();
-            Endpoint endpoint = machines.get(i).endpoint();
-            text.append("  " + machine + ":\n")
-                    .append("    image: quorate\n")
-                    .append("    user: \"" + user + "\"\n")
-                    .append("    command: [\"--config\", \"node.toml\"]\n")
-                    .append("    working_dir: /quorate\n")
-                    .append("    volumes: [\"./" + machine + ":/quorate\"]\n")
-                    .append("    environment:\n")
-                    .append("      QUORATE_BASE_PATH: /quorate/data\n")
-                    .append("      QUORATE_RPC_EXTERNAL: \"true\"\n")
-                    .append("      QUORATE_RPC_BEHIND_PROXY: \"true\"\n")
-                    .append("      QUORATE_PROMETHEUS_EXTERNAL: \"true\"\n")
-                    .append("    ports:\n")
-                    .append("      - \"" + (EndpointOptions.PORT + i) + ":"
-                            + endpoint.peers().port() + "\"\n")
-                    .append("      - \"127.0.0.1:" + (EndpointOptions.RPC_PORT + i) + ":" + endpoint.rpcPort() + "\"\n")
-                    .append("      - \"127.0.0.1:" + (19_615 + i) + ":"
-                            + endpoint.prometheusPort().orElse(EndpointOptions.PROMETHEUS_PORT) + "\"\n")
-                    .append("    restart: unless-stopped\n");
-        });
-        return text.toString().getBytes(StandardCharsets.UTF_8);
+        TestnetContainers containers =
+                new TestnetContainers(machines.stream().map(Machine::endpoint).toList());
+        writeFile(output.resolve("compose.yaml"), containers.compose(user).getBytes(StandardCharsets.UTF_8));
+        writeFile(output.resolve("targets.yml"), containers.targets().getBytes(StandardCharsets.UTF_8));
     }
 
     private static Path directory(Path path) throws IOException {

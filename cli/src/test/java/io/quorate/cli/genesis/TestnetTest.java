@@ -151,6 +151,21 @@ class TestnetTest {
     }
 
     @Test
+    void theHealthCheckOfAContainerIsToldItsRpcPort() {
+        assertThat(run("--validators", "1", "--rpc-ports", "32000").status()).isZero();
+
+        assertThat(net().resolve("compose.yaml")).content().contains("QUORATE_RPC_PORT: \"32000\"", "9944:32000");
+    }
+
+    /** Its containers would be second nodes with the keys of those hosts, and would dial them. */
+    @Test
+    void aNetworkOnNamedHostsHasNoComposeFile() {
+        assertThat(run("--validators", "1", "--hosts", "192.0.2.1").status()).isZero();
+
+        assertThat(net().resolve("compose.yaml")).doesNotExist();
+    }
+
+    @Test
     void wrongOptionsAreReportedInOneLine() throws IOException {
         assertThat(run("--validators", "0").err()).isEqualTo("quorate: --validators: must be between 1 and 100\n");
         assertThat(run("--validators", "3", "--hosts", "a,b").err())

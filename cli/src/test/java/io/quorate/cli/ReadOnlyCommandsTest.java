@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** operations.md, Links and read-only access: what inspects a base path changes nothing, in it or through it. */
+/** storage.md, Links and read-only access: what inspects a base path changes nothing, in it or through it. */
 class ReadOnlyCommandsTest {
     private static final List<String> COMMANDS = List.of(
             "forensics --chain CHAIN BASE",

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, The signing journal: a copy of a validator's machine runs beside it, with real keys. */
+/** storage.md, The signing journal: a copy of a validator's machine runs beside it, with real keys. */
 class ClonedMachineTest {
     @TempDir
     private Path directory = Path.of("");

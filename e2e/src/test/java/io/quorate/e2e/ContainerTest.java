@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, In a container: real processes among mounts of their own. */
+/** containers.md, In a container: real processes among mounts of their own. */
 class ContainerTest {
     @TempDir
     private Path directory = Path.of("");

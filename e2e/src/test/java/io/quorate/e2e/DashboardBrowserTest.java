@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard in a real browser, on real nodes (operations.md, Dashboard). */
+/** The dashboard in a real browser, on real nodes (monitor.md, Dashboard). */
 class DashboardBrowserTest {
     private static Path installed = Path.of("");
 

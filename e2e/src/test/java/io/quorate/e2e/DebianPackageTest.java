@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** operations.md, Installing. Unpacks the package, since installing it needs root. */
+/** install.md, As a Debian service. Unpacks the package, since installing it needs root. */
 class DebianPackageTest {
     @TempDir
     Path root;

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
  * signer are killed under load. {@code -Dsigner.kills=N} sets the number of kills, {@code -Dseed=N} the random seed.
  */
 class HardwareSignerTest {
+    static final String PAGE = "operate/signer.md";
+
     private static final int KILLS = Integer.getInteger("signer.kills", 4);
     private static final int CLIENT_PAUSE_MS = 40;
     private static final DevelopmentKeys DAVE = DevelopmentKeys.DAVE;
@@ -60,11 +62,12 @@ class HardwareSignerTest {
         network = new TestNetwork(
                 directory, "local4", DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE, DAVE);
         shell = Shell.in(directory);
-        page = Document.of("operate/signer.md").blocks("sh").stream()
+        page = Document.of(PAGE).blocks("sh").stream()
                 .map(block -> block.strip()
                         .replace("ACCOUNT", DAVE.account().publicKey().toHex())
                         .replace("OLDKEY", DAVE.validator().publicKey().toHex()))
                 .toList();
+        assertThat(page).as("the blocks that this test runs").hasSize(3);
         Files.write(directory.resolve("genesis.json"), Chains.bytes("local4"));
         succeed(
                 "umask 077; mkdir tokens; echo directories.tokendir = $PWD/tokens >softhsm.conf; echo 123456 >pin; echo secret >passphrase");

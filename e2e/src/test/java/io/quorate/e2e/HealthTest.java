@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, HTTP: the health checks of load balancers, orchestrators and the container image. */
+/** monitor.md, Health checks: those of load balancers, orchestrators and the container image. */
 class HealthTest {
     @TempDir
     private Path directory = Path.of("");

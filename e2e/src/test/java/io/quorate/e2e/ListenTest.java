@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, Logs: the logged listen address works as a bootnode address. */
+/** monitor.md, Logs: the logged listen address works as a bootnode address. */
 class ListenTest {
     private static final Pattern LISTENING = Pattern.compile("listening on (/\\S+)");
 

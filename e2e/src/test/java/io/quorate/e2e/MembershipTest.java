@@ -46,12 +46,15 @@ import org.junit.jupiter.api.io.TempDir;
  * minutes for it.
  */
 class MembershipTest {
+    static final String PAGE = "operate/membership.md";
+
     private static final Duration WAIT = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory = Path.of("");
 
     private final List<String> blocks = new ArrayList<>();
+    private final List<String> followed = new ArrayList<>();
     private final List<Machine> machines = new ArrayList<>();
     private Optional<String> bootnode = Optional.empty();
 
@@ -70,9 +73,10 @@ class MembershipTest {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void fourValidatorsBecomeSevenAndFourAgainUnderLoad() throws Exception {
-        blocks.addAll(Document.of("operate/membership.md").blocks("sh"));
+        blocks.addAll(Document.of(PAGE).blocks("sh"));
         Path net = directory.resolve("net");
         succeed("testnet", "--validators", "4", "--epoch-duration", "5s", "--output", net.toString());
+        assembleAndVerifyGenesis(net.resolve("members"));
         for (int number = 1; number <= 4; number++) {
             start("validator-" + number);
         }
@@ -112,6 +116,11 @@ class MembershipTest {
             assertThat(load.get()).as("transactions, all final").isPositive();
             JsonNode evidence = fifth.client().result("consensus.evidence", Map.of());
             assertThat(evidence.path("penaltyCount").asInt(-1)).isZero();
+
+            assertThat(run("proposal new --expel", fifth, Map.of("org-d", "validator-2")))
+                    .containsPattern("expel .*validator-2");
+            assertThat(run("proposal parameters", fifth, Map.of())).containsPattern("block.interval.*500");
+            assertThat(followed).as("the blocks that were run").containsAll(blocks);
         } finally {
             ended.set(true);
             pool.shutdownNow();
@@ -122,7 +131,7 @@ class MembershipTest {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void allValidatorsMoveToAnotherSchemeUnderLoad() throws Exception {
-        blocks.addAll(Document.of("operate/membership.md").blocks("sh"));
+        blocks.addAll(Document.of(PAGE).blocks("sh"));
         Path net = directory.resolve("net");
         succeed(
                 "testnet",
@@ -211,6 +220,18 @@ class MembershipTest {
         return count;
     }
 
+    /** The ceremony, with the founders' member files. The network runs on their other genesis, which has short epochs. */
+    private void assembleAndVerifyGenesis(Path members) {
+        Map<String, String> files = Map.of(
+                "org-a.json", members.resolve("validator-1.json").toString(),
+                "org-b.json", members.resolve("validator-2.json").toString(),
+                "org-c.json", members.resolve("validator-3.json").toString(),
+                "org-d.json", members.resolve("validator-4.json").toString(),
+                "genesis.json", directory.resolve("assembled.json").toString());
+        runLines(block("genesis new"), "validator-2", files);
+        assertThat(runLines(block("genesis verify"), "validator-1", files)).contains("owner = [", "bootnodes = [");
+    }
+
     /** A new organisation writes its member file, a quorum admits it, and it starts its node and joins. */
     private Machine admit(int number, List<Machine> present) throws IOException, InterruptedException {
         String name = "validator-" + number;
@@ -276,10 +297,12 @@ class MembershipTest {
 
     /** The block of the page that begins with this command. */
     private String block(String command) {
-        return blocks.stream()
+        String found = blocks.stream()
                 .filter(block -> block.startsWith("quorate " + command))
                 .findFirst()
                 .orElseThrow();
+        followed.add(found);
+        return found;
     }
 
     /** Runs a block of the page on a machine, with some of its words replaced. */

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What operators do to a running network, with real processes: operations.md. */
+/** What operators do to a running network, with real processes: upgrade.md and storage.md. */
 class OperatorsDayTest {
     @TempDir
     private Path directory = Path.of("");

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,22 +27,25 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RecoveryTest {
+    private static final String START = "quorate --config node.toml";
     private static final Pattern FILE =
             Pattern.compile("(.*-)?data(/.*)?|passphrase|ballots|.*\\.(json|snapshot|toml)");
     private static final Pattern CALL =
             Pattern.compile("(validator|status|diagnose|kv|register|vote|open|commit|reveal|receipt)\\b.*");
 
-    private static final List<String> PAGES = List.of(
+    static final List<String> PAGES = List.of(
             "operate/recovery.md",
             "operate/lost-disk.md",
             "operate/lost-key.md",
             "operate/lost-machines.md",
-            "operate/chain-restart.md");
+            "operate/chain-restart.md",
+            "operate/storage.md");
 
     /** The blocks of the pages, in order. */
     private enum Step {
         BACK_UP,
         RESTORE,
+        CHECK_VOTES,
         NEW_NODE_KEY,
         NEW_KEY,
         REPLACE_KEY,
@@ -49,8 +54,16 @@ class RecoveryTest {
         PLAN,
         APPLY,
         CHANGE_OVER,
-        FOLLOW
+        FOLLOW,
+        SYNC_SNAPSHOT,
+        COPY_SNAPSHOT,
+        CHECK_DISK
     }
+
+    /** The steps of the first test. The second follows all others. */
+    private static final EnumSet<Step> WITHOUT_RESTART = EnumSet.range(Step.BACK_UP, Step.DIAGNOSE);
+
+    private final Set<Step> followed = EnumSet.noneOf(Step.class);
 
     @TempDir
     private Path directory = Path.of("");
@@ -100,6 +113,7 @@ class RecoveryTest {
         two.loseDisk();
         two.follow(Step.RESTORE);
         awaitBlocks(two);
+        two.follow(Step.CHECK_VOTES);
 
         three.loseDisk();
         four.loseDisk();
@@ -136,6 +150,7 @@ class RecoveryTest {
         assertThat(four.succeed("kv get validator-1/colour")).contains("blue");
         JsonNode evidence = four.rpc.result("consensus.evidence", Map.of());
         assertThat(evidence.path("penaltyCount").asInt(-1)).isZero();
+        assertThat(followed).containsAll(WITHOUT_RESTART);
     }
 
     @Test
@@ -186,7 +201,7 @@ class RecoveryTest {
         awaitBlocks(three);
         four.loseDisk();
         four.shell("tar -xzf backup.tar.gz; cp ../validator-1/genesis.json .");
-        four.start(" --sync snapshot");
+        four.follow(Step.SYNC_SNAPSHOT);
         awaitBlocks(four);
         assertThat(three.succeed("kv get validator-1/colour")).contains("blue");
         assertThat(four.succeed("kv get validator-1/colour")).contains("blue");
@@ -204,6 +219,11 @@ class RecoveryTest {
                         .equals("REVEALING"));
         assertThat(one.succeed("reveal --instance ann --decision chair --ballots ballots --old-chain old-genesis.json"))
                 .contains("decided: \"red\"");
+
+        one.kill();
+        one.follow(Step.COPY_SNAPSHOT);
+        one.follow(Step.CHECK_DISK);
+        assertThat(followed).containsAll(EnumSet.complementOf(WITHOUT_RESTART));
     }
 
     private static List<String> consensusKeys(Machine machine) throws InterruptedException {
@@ -213,7 +233,8 @@ class RecoveryTest {
                 .findValuesAsText("publicKey");
     }
 
-    private static List<String> lines(Step step) throws IOException {
+    private List<String> lines(Step step) throws IOException {
+        followed.add(step);
         List<String> blocks = new ArrayList<>();
         for (String page : PAGES) {
             blocks.addAll(Document.of(page).blocks("sh"));
@@ -257,10 +278,10 @@ class RecoveryTest {
         /** Runs a block of the page. */
         void follow(Step step) throws IOException, InterruptedException {
             for (String line : lines(step)) {
-                if (line.equals("quorate --config node.toml")) {
-                    start("");
+                if (line.startsWith(START)) {
+                    start(line.substring(START.length()));
                 } else if (line.startsWith("quorate ")) {
-                    succeed(line.substring("quorate ".length()));
+                    succeed(line.substring("quorate ".length()).replace("http://127.0.0.1:9944", rpc.url().toString()));
                 } else {
                     shell(line);
                 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, Changing settings while it runs: {@code SIGHUP} reloads log levels and reserved peers. */
+/** install.md, Changing settings while it runs: {@code SIGHUP} reloads log levels and reserved peers. */
 class ReloadTest {
     @TempDir
     private Path directory = Path.of("");

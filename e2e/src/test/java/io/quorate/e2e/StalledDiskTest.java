@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, A stalled disk. */
+/** storage.md, A stalled disk. */
 @EnabledOnOs(OS.LINUX)
 class StalledDiskTest {
     /** Blocks each sync while the file exists that the variable STALL names. */

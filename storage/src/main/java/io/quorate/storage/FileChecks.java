@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the files of a base path that are unsafe to use: see operations.md, Links and read-only access. They are
+ * Finds the files of a base path that are unsafe to use: see storage.md, Links and read-only access. They are
  * checked in advance, since RocksDB follows every link.
  */
 final class FileChecks {

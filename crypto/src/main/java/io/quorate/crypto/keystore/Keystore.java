@@ -181,7 +181,7 @@ public final class Keystore {
         }
     }
 
-    // operations.md, Files with secrets
+    // install.md, Files with secrets
     private static byte[] bytes(Path path) throws IOException {
         if (PrivateFile.isOnGroupVolume(path)) {
             byte[] bytes = SmallFile.read(path, KeyFileFormat.MAX_BYTES);

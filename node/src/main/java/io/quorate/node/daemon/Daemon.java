@@ -100,7 +100,7 @@ public final class Daemon {
 
     /**
      * Applies the settings that can change while the node runs: log levels and reserved peers. If any setting is wrong,
-     * none changes (operations.md, Changing settings while it runs).
+     * none changes (install.md, Changing settings while it runs).
      */
     private static synchronized void reload(Supplier<NodeConfig> reloadConfig, RunningNode running) {
         running.awaitFirstStart(); // a signal during the start waits here

@@ -1,5 +1,5 @@
 /**
- * The dashboard (operations.md, Dashboard): one page that shows live data of a node. Its static files are on the class path and
+ * The dashboard (monitor.md, Dashboard): one page that shows live data of a node. Its static files are on the class path and
  * need no build step. Only paths of a fixed list are served, so path traversal is impossible. The page gets its data from the
  * JSON-RPC, under the same access rules as any other client. May depend on {@code node.http}.
  */

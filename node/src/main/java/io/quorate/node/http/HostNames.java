@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks the Host header against the names of this server (operations.md, HTTP). This stops DNS rebinding: a web page whose
+ * Checks the Host header against the names of this server (rpc-access.md, Who may call). This stops DNS rebinding: a web page whose
  * domain was pointed at this machine still sends its own domain in the header. The IP address that the client connected to is
  * always allowed, since it cannot be rebound.
  *

@@ -198,7 +198,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
             partlyWritten = progress;
             written.step(); // a long message over a slow connection makes progress in parts
         }
-        // operations.md, HTTP: clients that do not read are disconnected
+        // limits.md, HTTP: clients that do not read are disconnected
         if (written.isStalled(queued.get() > 0)) {
             queued.evict();
         }
@@ -357,7 +357,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         return accepted;
     }
 
-    /** operations.md, HTTP: slow subscribers are disconnected. */
+    /** limits.md, HTTP: slow subscribers are disconnected. */
     private void tooSlow() {
         close(
                 WebSocketCloseStatus.POLICY_VIOLATION.code(),

@@ -14,7 +14,7 @@ import io.quorate.node.memory.MemoryBudget;
 import java.util.Locale;
 
 /**
- * All that the tree limits, with the numbers (operations.md, Limits). A resource with {@link Limit#NONE} gets its numbers
+ * All that the tree limits, with the numbers (limits.md, Limits). A resource with {@link Limit#NONE} gets its numbers
  * from the settings of its server.
  */
 public enum Resource {

@@ -1,5 +1,5 @@
 /**
- * One tree of limits (operations.md, Limits). Whatever the node holds or spends for others counts against a {@link
+ * One tree of limits (limits.md, Limits). Whatever the node holds or spends for others counts against a {@link
  * io.quorate.node.limits.ResourceScope} and all of its ancestors.
  *
  * <pre>

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the log lines about peers that anybody can cause, by making new keys (operations.md, Logs). It allows a number
+ * Limits the log lines about peers that anybody can cause, by making new keys (monitor.md, Logs). It allows a number
  * of lines per minute, counts the others, and once a minute returns a line with their number. Thread-safe.
  */
 final class LogRateLimit {

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs what happens to connections (operations.md, Logs). Anybody can cause such events, so the lines are rate-limited.
+ * Logs what happens to connections (monitor.md, Logs). Anybody can cause such events, so the lines are rate-limited.
  * Thread-safe.
  */
 public final class PeerLog {

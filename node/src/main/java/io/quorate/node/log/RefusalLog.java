@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Decides which failed connections are logged as warnings. Anybody can open connections as fast as the machine accepts
- * them, so untrusted peers must neither fill the disk nor hide what an operator needs to see (operations.md, Logs).
+ * them, so untrusted peers must neither fill the disk nor hide what an operator needs to see (monitor.md, Logs).
  *
  * <p>A peer that closes the connection before it identifies itself is never logged. Other failures are logged at most
  * once in five minutes for the same reason and address, for at most three reasons per address, and at most ten times a

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The setting {@code --memory}, and the shares into which it is divided (operations.md, Memory and the virtual machine).
+ * The setting {@code --memory}, and the shares into which it is divided (limits.md, Memory).
  * All sizes are in bytes.
  *
  * @param total all that the process may take, except for the page cache of mapped files

@@ -37,7 +37,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
- * All metrics of a node, named as in operations.md, Metrics. Thread-safe. Every method is cheap enough for the replica's thread.
+ * All metrics of a node: see monitor.md, Metrics. Thread-safe. Every method is cheap enough for the replica's thread.
  */
 public final class NodeMetrics implements AutoCloseable {
     /** Maximum number of series per metric: a series for every validator of the largest set would be too many for a scrape. */

@@ -26,7 +26,7 @@ public record RpcConfig(
         Access access,
         int votesPerMinute,
         Subscriptions subscriptions) {
-    /** The defaults of operations.md and ledger.md, with this address. */
+    /** The defaults of limits.md and ledger.md, with this address. */
     public static RpcConfig at(InetSocketAddress bind) {
         return new RpcConfig(bind, HttpLimits.DEFAULT, Calls.DEFAULT, Access.development(), 50, Subscriptions.DEFAULT);
     }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /**
  * Detects that no bootnode can ever work, because each has another peer id than its address says or is on another
  * chain. A bootnode that does not answer may still start. After the first connection, or when there is another address
- * to dial, the check ends: a bootnode's fault must not stop a running node (operations.md, Exit status). Thread-safe.
+ * to dial, the check ends: a bootnode's fault must not stop a running node (install.md, Exit status). Thread-safe.
  */
 final class UnreachableBootnodes {
     /** Time for other nodes to dial this one. */

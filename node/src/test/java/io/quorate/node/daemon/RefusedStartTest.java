@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** operations.md, Links and read-only access: a node that refuses to start changes no data. */
+/** storage.md, Links and read-only access: a node that refuses to start changes no data. */
 class RefusedStartTest {
     @TempDir
     private static Path original = Path.of("");

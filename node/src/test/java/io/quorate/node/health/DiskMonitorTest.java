@@ -10,7 +10,7 @@ import io.quorate.storage.rocks.DatabaseDamage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** operations.md, A stalled disk. */
+/** storage.md, A stalled disk. */
 class DiskMonitorTest {
     private final PendingWrite pending = new PendingWrite();
     private List<DatabaseDamage> damage = List.of();

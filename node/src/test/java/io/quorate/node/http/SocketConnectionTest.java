@@ -40,7 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@link SocketConnection} in simulated time: operations.md, HTTP. */
+/** Tests {@link SocketConnection} in simulated time: limits.md, HTTP. */
 class SocketConnectionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final SocketLimits LIMITS =

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** operations.md, Limits: nobody can keep others out by taking all that there is. */
+/** limits.md, Limits: nobody can keep others out by taking all that there is. */
 class CapacityTest {
     private final List<String> evicted = new ArrayList<>();
     private Capacity slots = new Capacity(Limit.ofCallers(4));

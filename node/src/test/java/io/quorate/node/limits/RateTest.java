@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** operations.md, Limits: what is spent has a bounded sum, and only heavy users wait. */
+/** limits.md, Limits: what is spent has a bounded sum, and only heavy users wait. */
 class RateTest {
     private static final Duration STEP = Duration.ofMillis(10);
     private static final ResourceScope HEAVY = host("heavy", 0);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** operations.md, Logs: events that anybody can cause must not fill the disk. */
+/** monitor.md, Logs: events that anybody can cause must not fill the disk. */
 class LogRateLimitTest {
     private long nanos = Long.MAX_VALUE - 1_000;
     private final LogRateLimit log = new LogRateLimit("peers connected or disconnected", () -> nanos);

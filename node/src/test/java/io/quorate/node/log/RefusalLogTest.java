@@ -6,7 +6,7 @@ import io.quorate.node.p2p.FailedConnection;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** operations.md, Logs. */
+/** monitor.md, Logs. */
 class RefusalLogTest {
     private static final String BOOTNODE = "/ip4/192.0.2.9/tcp/30333/p2p/12D3bob";
 

@@ -42,7 +42,7 @@ class MetricsServerTest {
         }
     }
 
-    /** operations.md, Metrics: protection against DNS rebinding. */
+    /** monitor.md, Metrics: protection against DNS rebinding. */
     @Test
     void onTheLoopbackOtherHostNamesAreRefused() throws Exception {
         try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n", new LimitTree(Clocks.system()))) {

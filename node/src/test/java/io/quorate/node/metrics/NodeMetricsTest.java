@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeMetricsTest {
-    /** The metrics that operations.md, Metrics lists. */
+    /** The metrics that metrics.md lists. */
     private static final List<String> LISTED = List.of(
             "consensus_round_duration_seconds_bucket",
             "consensus_rounds_started_total",

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.Options;
 import org.rocksdb.SstFileReader;
 
-/** operations.md, A damaged database. Alice has a flipped bit in an old block, and no block becomes final without her. */
+/** storage.md, A damaged database. Alice has a flipped bit in an old block, and no block becomes final without her. */
 class DamagedHistoryTest {
     @TempDir
     Path directory;

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how the dashboard is served (operations.md, Dashboard). Its contents are tested in a browser. */
+/** Tests how the dashboard is served (monitor.md, Dashboard). Its contents are tested in a browser. */
 class DashboardHttpTest {
     private static final Pattern LINK = Pattern.compile("(?:href|src|from|import)[ =]+[\"']([^\"'#]+)[\"']");
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, Restart without a failed request. */
+/** upgrade.md, Restart without a failed request. */
 class DrainTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 

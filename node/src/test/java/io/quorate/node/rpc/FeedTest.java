@@ -151,7 +151,7 @@ class FeedTest {
         }
     }
 
-    /** operations.md, HTTP: even a filter that matches nothing makes the node read the whole chain. */
+    /** limits.md, HTTP: even a filter that matches nothing makes the node read the whole chain. */
     @Test
     void aSubscriberOverItsBudgetGetsOnlyNewBlocks() throws InterruptedException {
         AtomicLong nanos = new AtomicLong();

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, HTTP: callers that ask for receipts cannot occupy all workers. */
+/** limits.md, HTTP: callers that ask for receipts cannot occupy all workers. */
 class ReceiptLimitTest {
     private static final String CALL =
             "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"chain.receipt\",\"params\":{\"decision\":\"d\"}}";

@@ -339,7 +339,7 @@ class RpcHttpTest {
         }
     }
 
-    /** operations.md, HTTP: the timeout for the first request is shorter than that of a connection that was used before. */
+    /** limits.md, HTTP: the timeout for the first request is shorter than that of a connection that was used before. */
     @Test
     void aNewConnectionWithoutARequestIsClosedSoon() {
         HttpLimits hasty = new HttpLimits(
@@ -350,7 +350,7 @@ class RpcHttpTest {
         }
     }
 
-    /** operations.md, HTTP: even if all host names are allowed, DNS rebinding does not give access to admin methods. */
+    /** rpc-access.md, Who may call: even if all host names are allowed, DNS rebinding does not give access to admin methods. */
     @Test
     void dnsRebindingDoesNotAllowAdminMethods() {
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
@@ -365,7 +365,7 @@ class RpcHttpTest {
         }
     }
 
-    /** operations.md, HTTP: except on development chains, a call from this machine is no proof of the operator. */
+    /** rpc-access.md, Who may call: except on development chains, a call from this machine is no proof of the operator. */
     @Test
     void adminMethodsNeedTheOperatorToken() {
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
@@ -389,7 +389,7 @@ class RpcHttpTest {
         }
     }
 
-    /** operations.md, HTTP: calls of clients that have used much processor time are delayed. */
+    /** limits.md, HTTP: calls of clients that have used much processor time are delayed. */
     @Test
     void aCallOfAClientOverItsBudgetIsDelayed() {
         RpcConfig.Calls oneAtATime = new RpcConfig.Calls(100, 1, 1_024, 4_096, Duration.ofSeconds(5), 100);
@@ -445,7 +445,7 @@ class RpcHttpTest {
         }
     }
 
-    /** operations.md, HTTP: a browser on this machine connects over the loopback, even for foreign web pages. */
+    /** rpc-access.md, Who may call: a browser on this machine connects over the loopback, even for foreign web pages. */
     @Test
     void anAllowedForeignWebPageNeedsATokenForAdminMethods() {
         String elsewhere = "https://good.example";
@@ -484,7 +484,7 @@ class RpcHttpTest {
         return RpcHarness.parse(rpc.send(request).body());
     }
 
-    /** operations.md, HTTP: a proxy on this machine connects over the loopback, even for remote callers. */
+    /** rpc-access.md, Who may call: a proxy on this machine connects over the loopback, even for remote callers. */
     @Test
     void callsThroughALocalProxyMayNotRunAdminMethods() {
         try (RpcHarness rpc = new RpcHarness(directory).withLedger()) {

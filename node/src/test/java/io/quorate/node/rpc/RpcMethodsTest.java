@@ -121,7 +121,7 @@ class RpcMethodsTest {
         assertThat(whole.at("/latestDecisions/0/topic").textValue()).isEqualTo("lunch");
     }
 
-    /** operations.md, HTTP: page sizes are bounded. */
+    /** limits.md, HTTP: page sizes are bounded. */
     @Test
     void pagesAreLimitedAndContiguous() {
         for (String instance : List.of("a", "b", "c")) {
@@ -355,7 +355,7 @@ class RpcMethodsTest {
                 .isEqualTo("id");
     }
 
-    /** operations.md, HTTP: small requests must be cheap. */
+    /** limits.md, HTTP: small requests must be cheap. */
     @Test
     void aBlockWithoutListedTransactionsIsReadByItsHeaderOnly() {
         JsonNode whole = rpc.result("chain.block", "{'height':0}");

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** JSON-RPC over WebSocket at {@code /} (ledger.md, JSON-RPC; operations.md, HTTP). */
+/** JSON-RPC over WebSocket at {@code /} (ledger.md, JSON-RPC; limits.md, HTTP). */
 class SubscriptionTest {
     @TempDir
     Path directory;
@@ -87,7 +87,7 @@ class SubscriptionTest {
         }
     }
 
-    /** operations.md, HTTP: subscriptions resume from a height. */
+    /** limits.md, HTTP: subscriptions resume from a height. */
     @Test
     void aSubscriberThatReconnectsMissesNothing() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
@@ -109,7 +109,7 @@ class SubscriptionTest {
         }
     }
 
-    /** operations.md, HTTP: the error for a pruned height has the oldest available one. */
+    /** limits.md, HTTP: the error for a pruned height has the oldest available one. */
     @Test
     void subscribingFromAPrunedHeightIsRefusedWithTheOldestOne() {
         try (RpcHarness rpc = new RpcHarness(directory);
@@ -323,7 +323,7 @@ class SubscriptionTest {
         }
     }
 
-    /** operations.md, HTTP: slow subscribers are disconnected. */
+    /** limits.md, HTTP: slow subscribers are disconnected. */
     @Test
     void aSubscriberThatDoesNotReadIsDisconnectedWithoutAffectingOthers() throws IOException {
         RpcConfig.Subscriptions shortTimeout = new RpcConfig.Subscriptions(2, 2, 64 << 10, Duration.ofSeconds(5));
@@ -455,7 +455,7 @@ class SubscriptionTest {
                 + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n" + more + "\r\n";
     }
 
-    /** operations.md, HTTP: a foreign web page cannot control a local node. */
+    /** rpc-access.md, Who may call: a foreign web page cannot control a local node. */
     @Test
     void foreignWebPagesCannotOpenAWebSocket() {
         try (RpcHarness rpc = new RpcHarness(directory)) {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, Stopping all at one height. */
+/** upgrade.md, Stopping all at one height. */
 class HaltedNodeTest {
     @TempDir
     Path directory;

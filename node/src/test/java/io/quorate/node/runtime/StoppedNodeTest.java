@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, Looking into a stopped node. */
+/** storage.md, Looking into a stopped node. */
 class StoppedNodeTest {
     @TempDir
     Path directory;

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, HTTP: no RPC call waits on the consensus thread, so a stuck or busy node always answers. */
+/** limits.md, HTTP: no RPC call waits on the consensus thread, so a stuck or busy node always answers. */
 class StuckReplicaTest {
     private static final PeerId NOBODY = new PeerId("nobody");
 

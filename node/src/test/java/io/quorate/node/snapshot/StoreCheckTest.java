@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** operations.md, Checking a disk. */
+/** storage.md, Checking a disk. */
 class StoreCheckTest {
     private static final int TRANSACTIONS = 5;
 

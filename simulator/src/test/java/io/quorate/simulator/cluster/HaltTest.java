@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests halting all nodes at one height: operations.md, Stopping all at one height. */
+/** Tests halting all nodes at one height: upgrade.md, Stopping all at one height. */
 class HaltTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

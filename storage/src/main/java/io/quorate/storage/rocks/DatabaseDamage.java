@@ -11,5 +11,5 @@ public record DatabaseDamage(String part, String detail, boolean corrupt) {
     /** What to do about a database that is proven to be corrupt. Follows a mention of its directory. */
     public static final String REPLACE = "if other nodes hold the chain, move that directory away and start again"
             + " (with --sync snapshot if they prune), and keep it until this node has caught up; leave journal, keystore"
-            + " and journal.id as they are. If it is the only copy, see docs/operate/operations.md, A damaged database";
+            + " and journal.id as they are. If it is the only copy, see docs/operate/storage.md, A damaged database";
 }

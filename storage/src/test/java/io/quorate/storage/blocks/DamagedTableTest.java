@@ -30,7 +30,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
-/** operations.md, A damaged database: a flipped bit in a table file fails the reads of that data, and nothing else. */
+/** storage.md, A damaged database: a flipped bit in a table file fails the reads of that data, and nothing else. */
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DamagedTableTest {
     private static final int IN_FIRST_ENTRIES = 10;

@@ -251,7 +251,7 @@ public final class Feed implements AutoCloseable {
         boolean full = subscriber.peer().queued() >= limits.highWaterBytes();
         long stalled = subscriber.fullFor(full, nanos.getAsLong());
         if (stalled > limits.timeout().toNanos()) {
-            // operations.md, HTTP: slow subscribers are disconnected
+            // limits.md, HTTP: slow subscribers are disconnected
             subscriber.peer().close(POLICY_VIOLATION, "subscriber too slow: resubscribe from the last height received");
         }
         return full;

@@ -187,14 +187,10 @@ public final class MemoryBlockStore implements BlockStore {
         return height != null && height.number() - firstHeight() < commits.size() - undo.size();
     }
 
-    /** The subjects of the certificates of a round that are stored and synced. */
-    public List<Subject> durableCertificates(Round round) {
-        return copy().stream()
-                .flatMap(commit -> commit.held().stream())
-                .map(Certificate::subject)
-                .filter(subject -> subject.round().equals(round))
-                .toList();
-    }
+/** The subjects of the certificates that are stored and synced. */
+public Stream<Subject> durableCertificates() {
+return copy().stream().flatMap(commit -> commit.held().stream()).map(Certificate::subject);
+}
 
     Optional<Commit> at(Height height) {
         long index = height.number() - firstHeight();

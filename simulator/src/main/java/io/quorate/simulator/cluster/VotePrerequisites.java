@@ -1,5 +1,8 @@
 package io.quorate.simulator.cluster;
 
+import java.util.stream.Collectors;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -127,9 +130,11 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
     }
 
     private Optional<String> gap(Subject vote) {
+// Read once: without finality a gap has thousands of views.
+Set<Subject> restored = since(new Round(vote.round().epoch(), vote.parentView().next())).collect(Collectors.toCollection(LinkedHashSet::new));
         for (View view = vote.view().plus(-1); view.isAfter(vote.parentView()); view = view.plus(-1)) {
             Round round = new Round(vote.round().epoch(), view);
-            if (!of(round).contains(Subject.nullify(round))) {
+            if (!restored.contains(Subject.nullify(round))) {
                 return Optional.of("the nullification of view " + view);
             }
         }
@@ -140,12 +145,14 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
         return stored().filter(subject -> subject.round().equals(round)).isPresent();
     }
 
-    /** The certificates of a round that a restart restores: from the journal, and up to its floor from the store. */
-    private List<Subject> of(Round round) {
-        Stream<Subject> archived =
-                round.isAfter(journal.floor()) ? Stream.empty() : store.durableCertificates(round).stream();
-        return Stream.concat(journal.certificates().stream(), archived)
-                .filter(subject -> subject.round().equals(round))
-                .toList();
-    }
+private List<Subject> of(Round round) {
+return since(round).filter(subject -> subject.round().equals(round)).toList();
+}
+
+/** The certificates from a round on that a restart restores: from the journal, and up to its floor from the store. */
+private Stream<Subject> since(Round first) {
+Round floor = journal.floor();
+Stream<Subject> archived = first.isAfter(floor) ? Stream.empty() : store.durableCertificates().filter(subject -> !subject.round().isAfter(floor));
+return Stream.concat(journal.certificates().stream(), archived).filter(subject -> !first.isAfter(subject.round()));
+}
 }

@@ -33,6 +33,7 @@
     <archunit.version>1.4.2</archunit.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
@@ -75,6 +76,11 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer</artifactId>
+        <version>${jazzer.version}</version>
       </dependency>
       <!-- Plants the bugs that the simulator must find, at test run time: none of them is in a jar. AssertJ brings it too. -->
       <dependency>
@@ -143,6 +149,13 @@
         <groupId>io.quorate</groupId>
         <artifactId>testkit</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>client</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>

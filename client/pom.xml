@@ -78,6 +78,19 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- The fuzz target of receipts, in e2e, uses the tests' chain. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -1,0 +1,208 @@
+package io.quorate.e2e.fuzz;
+
+import static io.quorate.e2e.fuzz.Oracles.canonical;
+import static io.quorate.e2e.fuzz.Oracles.decoded;
+import static io.quorate.e2e.fuzz.Oracles.require;
+import static io.quorate.e2e.fuzz.Oracles.requirePrintable;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
+import io.quorate.api.governance.OwnerRequestText;
+import io.quorate.chain.Chain;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.memory.MemoryState;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.Vote;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Executes each input as an operation, and as an owner request that the target signs, in the last block of an epoch.
+ * An exception there would halt every validator. Every input meets the same state.
+ */
+final class ExecutionTarget implements FuzzTarget {
+    private static final SignatureScheme SCHEME = SignatureSchemes.ed25519();
+    private static final Signer OWNER = DevelopmentKeys.ALICE.account().signer();
+    private static final PublicKey SENDER = FuzzMembers.operator(DevelopmentKeys.ALICE).publicKey();
+
+    private final Genesis genesis = FuzzMembers.genesis(Access.OPEN);
+    private final BlockTime expiry = genesis.time().plus(Duration.ofMinutes(2));
+    private final List<Throwable> moduleErrors = new ArrayList<>();
+    private final Chain chain =
+            new Chain(genesis, Ledger.MODULES, SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
+    private final MemoryState state = new MemoryState();
+
+    ExecutionTarget() {
+        state.apply(chain.genesis(genesis).changes());
+        // The names that the golden operations use.
+        Transaction setup = transaction(List.of(
+                new QuorumOperation.RegisterInstance("i").encode(),
+                new QuorumOperation.RegisterInstance("a").encode(),
+                new QuorumOperation.RegisterInstance("b").encode(),
+                new QuorumOperation.RegisterInstance("c").encode(),
+                new QuorumOperation.RegisterInstance("x").encode(),
+                new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()).encode()));
+        Execution done = (Execution) chain.execute(state, block(1, false), List.of(setup));
+        require(done.results().get(0) instanceof TransactionResult.Ok, "the setup succeeds");
+        state.apply(done.changes());
+    }
+
+    @Override
+    public List<byte[]> seeds() throws IOException {
+        List<byte[]> seeds = new ArrayList<>();
+        for (String line : Files.readAllLines(Path.of("../ledger/src/test/resources/io/quorate/ledger/operations.txt"))) {
+            seeds.add(HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)));
+        }
+        for (byte[] evidence : GoldenSeeds.of("evidence-*")) {
+            seeds.add(chain.accusation(StoredForms.evidence(evidence)));
+        }
+        Subject finalize = Subject.finalize(Round.of(1, 1), View.ZERO, new BlockId(genesis.validators().hash()));
+        seeds.add(chain.accusation(Evidence.of(voteOfBob(Subject.nullify(finalize.round())), voteOfBob(finalize)).orElseThrow()));
+        seeds.add(KeyPossession.registerInstance(
+                        "alice/ci", DevelopmentKeys.EVE.account().signer(), OWNER.publicKey(), List.of())
+                .encode());
+        for (String action : ownerActions()) {
+            seeds.add(OwnerRequests.of(
+                            genesis.chain(), "alice", 1, expiry, List.of(TextFormat.parse(action, OwnerAction.class)))
+                    .toByteArray());
+        }
+        return seeds;
+    }
+
+    private Vote voteOfBob(Subject subject) {
+        Signer bob = DevelopmentKeys.BOB.validator().signer();
+        return new Vote(
+                subject,
+                genesis.validators().indexOf(bob.publicKey()).orElseThrow(),
+                bob.sign(SigningBytes.of(genesis.chain(), subject)));
+    }
+
+    private List<String> ownerActions() {
+        Stream<String> own = Stream.of(
+                "leave {}",
+                "add_key { role: NODE key {" + newKey("alice", Role.NODE) + "} }",
+                "revoke_key { address: '" + TextFormat.escapeBytes(DevelopmentKeys.ALICE.node().publicKey().toBytes()) + "' }",
+                "replace_owner { key {" + newKey("alice", Role.OWNER) + "} revoke_other_keys: true }",
+                "replace_consensus_key {" + newKey("alice", Role.CONSENSUS) + "}",
+                "withdraw { proposal: '" + "p".repeat(Hash.SIZE) + "' }",
+                "set_addresses { addresses: '/dns4/node.example/tcp/1/p2p/"
+                        + PeerIds.of(DevelopmentKeys.ALICE.node().publicKey()).text() + "' }");
+        Stream<String> proposed = Stream.of(
+                        "admit { stake: 5 file {" + TextFormat.printer().printToString(FuzzMembers.file(DevelopmentKeys.DAVE)) + "} }",
+                        "expel { member: 'bob' }",
+                        "set_stake { member: 'bob' stake: 50 }",
+                        "replace_owner { member: 'bob' owner { key {" + newKey("bob", Role.OWNER) + "} } }",
+                        "set_parameters { parameters { delta_millis: 300 max_block_bytes: 500000 equivocation_penalty: 9 } }",
+                        "set_parameters { settings { module: 'quorum' settings: '\\010\\144' } }",
+                        "schedule_upgrade { name: 'next' protocol_version: 2 time: " + expiry.millis() + " }",
+                        "cancel_upgrade { name: 'next' }")
+                .map(action -> "approve { actions {" + action + "} salt: '" + "s".repeat(Proposals.SALT_BYTES)
+                        + "' expiry: " + expiry.millis() + " }");
+        return Stream.concat(own, proposed).toList();
+    }
+
+    private static String newKey(String member, Role role) {
+        Signer key = DevelopmentKeys.EVE.account().signer();
+        return TextFormat.printer()
+                .printToString(OwnerRequests.newKey(key, member, (role == Role.OWNER ? key : OWNER).publicKey(), role));
+    }
+
+    @Override
+    public boolean accepts(byte[] input) {
+        moduleErrors.clear();
+        ByteString bytes = ByteString.copyFrom(input);
+        for (ModuleSpec module : Ledger.SPECS) {
+            chain.query(state, new Height(1), genesis.time(), module.name(), bytes);
+        }
+        Optional<OwnerRequest> request = decoded(() -> OwnerRequests.decode(bytes));
+        if (request.isPresent()) {
+            // What an owner reads before signing a request or proposal file.
+            OwnerRequestText.lines(bytes).forEach(Oracles::requirePrintable);
+        }
+        boolean wellFormed = executes(request.map(valid -> OwnerRequests.operation(OwnerRequests.sign(valid, OWNER)).encode())
+                .orElse(input));
+        if (!moduleErrors.isEmpty()) {
+            throw new AssertionError("a built-in module threw", moduleErrors.get(0));
+        }
+        return wellFormed;
+    }
+
+    private boolean executes(byte[] operation) {
+        Optional<Transaction> transaction = decoded(() -> transaction(List.of(operation)));
+        if (transaction.isEmpty()) {
+            return false;
+        }
+        chain.refuse(state, genesis.time(), transaction.get());
+        chain.withhold(state, genesis.time(), transaction.get());
+        chain.share(state, transaction.get());
+        List<Transaction> body = List.of(transaction.get());
+        if (!(chain.execute(state, block(2, true), body) instanceof Execution done)) {
+            return false;
+        }
+        require(
+                chain.propose(state, block(2, true), body) instanceof Execution proposed
+                        && proposed.stateRoot().equals(done.stateRoot()),
+                "the proposer and the voters reach the same state");
+        require(
+                canonical(StoredForms.encode(done.results()), StoredForms::results, StoredForms::encode).isPresent(),
+                "the stored result can be read");
+        return !(done.results().get(0) instanceof TransactionResult.Failed failed
+                && failed.code().equals("MALFORMED_OPERATION"));
+    }
+
+    private BlockContext block(int height, boolean last) {
+        return new BlockContext(
+                new Height(height),
+                new Epoch(1),
+                genesis.time().plus(Duration.ofSeconds(height)),
+                genesis.validators(),
+                new ValidatorIndex(0),
+                last);
+    }
+
+    private Transaction transaction(List<byte[]> operations) {
+        return new Transaction.Draft(genesis.chain(), SENDER, new Transaction.Salt(0, 0), expiry, operations)
+                .signed(Signature.of(new byte[64]));
+    }
+}

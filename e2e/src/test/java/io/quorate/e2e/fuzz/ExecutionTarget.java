@@ -23,6 +23,12 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
+import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Electorate;
+import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.decisions.Weighting;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.p2p.identity.PeerIds;
@@ -82,15 +88,33 @@ final class ExecutionTarget implements FuzzTarget {
                 new QuorumOperation.RegisterInstance("b").encode(),
                 new QuorumOperation.RegisterInstance("c").encode(),
                 new QuorumOperation.RegisterInstance("x").encode(),
+                secret("t", genesis.time().plus(Duration.ofMillis(1_500))),
+                commit("t"),
+                secret("u", expiry),
                 new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()).encode()));
         Execution done = (Execution) chain.execute(state, block(1, false), List.of(setup));
         require(done.results().get(0) instanceof TransactionResult.Ok, "the setup succeeds");
         state.apply(done.changes());
     }
 
+    private byte[] secret(String topic, BlockTime commits) {
+        DecisionRules rules = new DecisionRules(
+                new Electorate.Listed(List.of("a", "i")),
+                QuorumKind.MAJORITY,
+                Weighting.EQUAL,
+                new BallotRule.Secret(commits, commits.plus(Duration.ofMinutes(1))));
+        return new QuorumOperation.OpenDecision(topic, rules).encode();
+    }
+
+    /** The commitment that the golden reveal opens. */
+    private byte[] commit(String topic) {
+        Bytes nonce = Bytes.ofText("*".repeat(Commitment.NONCE_BYTES));
+        return new QuorumOperation.CommitBallot("i", topic, Commitment.of(genesis.chain(), topic, "i", "v", nonce)).encode();
+    }
+
     @Override
     public List<byte[]> seeds() throws IOException {
-        List<byte[]> seeds = new ArrayList<>();
+        List<byte[]> seeds = new ArrayList<>(List.of(secret("w", expiry), commit("u")));
         for (String line : Files.readAllLines(Path.of("../ledger/src/test/resources/io/quorate/ledger/operations.txt"))) {
             seeds.add(HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)));
         }

@@ -83,13 +83,15 @@ public final class SnapshotTarget implements FuzzTarget {
     }
 
     private boolean passesAudit(ReadableState staged, Part part) {
-        if (new ChainSnapshots().audit(staged, sample.offer().header().stateRoot(), part.entries())
-                instanceof SnapshotLayout.Audit.Invalid) {
+        var audit = new ChainSnapshots().audit(staged, sample.offer().header().stateRoot(), part.entries());
+        if (!(audit instanceof SnapshotLayout.Audit.Valid valid)) {
             return false;
         }
-        for (StateEntry entry : part.entries()) {
-            require(Arrays.equals(entry.value(), values.get(entry.key())), "an altered entry is refused");
-        }
+        // An entry that is staged already is ignored, so it is the changes that must be true.
+        valid.changes()
+                .entries()
+                .forEach((key, value) ->
+                        require(Arrays.equals(value.orElseThrow(), values.get(key)), "no altered entry is staged"));
         return true;
     }
 }

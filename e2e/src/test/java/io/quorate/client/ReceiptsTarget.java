@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Receipts in both forms, and policies: whatever the verifier accepts is true of the chain. */
 public final class ReceiptsTarget implements FuzzTarget {
@@ -46,18 +48,29 @@ public final class ReceiptsTarget implements FuzzTarget {
     private final Receipt approval;
 
     public ReceiptsTarget() {
-        executed = chain.transaction(
+        executed = transaction(
                 SENDER,
                 new QuorumOperation.RegisterInstance("ann"),
                 new QuorumOperation.OpenDecision(TOPIC, policy.rules(BallotRule.withoutDeadline())),
                 new QuorumOperation.CastVote("ann", TOPIC, "yes", Optional.empty()),
                 new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()));
-        Transaction join = chain.transaction(DevelopmentKeys.DAVE.account().signer(), chain.join(DevelopmentKeys.DAVE));
+        Transaction join = transaction(DevelopmentKeys.DAVE.account().signer(), chain.join(DevelopmentKeys.DAVE));
         result = chain.block(executed, join).get(0);
         chain.endEpoch();
         chain.pause(Duration.ofMinutes(3));
         approval = chain.receipt(LedgerEntries.DECISION, TOPIC);
         require(gate.verify(approval, TOPIC, "yes") instanceof Approval.Approved, "the decision meets its policy");
+    }
+
+    /** With a fixed salt: the corpus must meet the same blocks in every process. */
+    private Transaction transaction(Signer sender, Operation... operations) {
+        Transaction.Draft draft = new Transaction.Draft(
+                chain.genesis.chain(),
+                sender.publicKey(),
+                new Transaction.Salt(0, 0),
+                chain.genesis.time().plus(Duration.ofMinutes(2)),
+                Stream.of(operations).map(Operation::encode).toList());
+        return draft.signed(sender.sign(draft.signingBytes()));
     }
 
     private byte[] policy(String demands) {

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Replays what {@code scripts/fuzz} has found, without the fuzzer. */
+/**
+ * Replays what {@code scripts/fuzz} has found, without the fuzzer. When the blocks of a target's own chain change, the
+ * signed ones in its corpus look like forgeries: delete that corpus and {@code target/fuzz}, and fuzz again.
+ */
 class FuzzCorpusTest {
     @TempDir
     Path scratch;

@@ -49,8 +49,8 @@ class CitationTest {
                     wrong.add(file + " cites docs/" + citation.page() + ", which is not there");
                 }
                 citation.unknown()
-                        .ifPresent(name -> wrong.add(
-                                file + " cites no heading of " + citation.page() + " with: " + name));
+                        .ifPresent(
+                                name -> wrong.add(file + " cites no heading of " + citation.page() + " with: " + name));
             }
         }
         assertThat(wrong).isEmpty();
@@ -67,7 +67,8 @@ class CitationTest {
 
     @Test
     void everyPageThatCodeScriptsOrConfigurationNameExists() {
-        String named = "(?!.*/src/test/)(.*/src/.*|(scripts|config|deploy|\\.ci|\\.github|\\.mvn)/.*|Dockerfile|.*pom\\.xml)";
+        String named =
+                "(?!.*/src/test/)(.*/src/.*|(scripts|config|deploy|\\.ci|\\.github|\\.mvn)/.*|Dockerfile|.*pom\\.xml)";
         assertThat(SourceTree.files(named).stream()
                         .flatMap(file -> PAGE_PATH
                                 .matcher(SourceTree.read(file))
@@ -90,7 +91,8 @@ class CitationTest {
     @Test
     void theIndexLinksToEveryPage() {
         Path index = Path.of("docs/README.md");
-        List<Path> linked = links(index).stream().map(link -> fileOf(index, link)).toList();
+        List<Path> linked =
+                links(index).stream().map(link -> fileOf(index, link)).toList();
         assertThat(SourceTree.files(MANUAL))
                 .filteredOn(page -> !page.equals(index) && !linked.contains(page))
                 .as("pages that %s does not link to", index)

@@ -10,13 +10,15 @@ import java.util.regex.Pattern;
 final class ShellCommands {
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\(([^()]*)\\)");
     private static final Pattern HERE_DOCUMENT = Pattern.compile("(?ms)<<-?['\"]?(\\w+)['\"]?([^\n]*)\n.*?^\\s*\\1$");
-    private static final Pattern TOKEN = Pattern.compile("#[^\n]*" // a comment
-            + "|\\d?[<>]+&? *[^\\s;|&]+" // a redirection
-            + "|([\n;|&()])" // the end of a command
-            + "|((?:'[^']*'|\"(?:\\\\.|[^\"\\\\])*+\"|[^\\s;|&()<>])++)"); // a word
+    private static final Pattern TOKEN = Pattern.compile(
+            "#[^\n]*" // a comment
+                    + "|\\d?[<>]+&? *[^\\s;|&]+" // a redirection
+                    + "|([\n;|&()])" // the end of a command
+                    + "|((?:'[^']*'|\"(?:\\\\.|[^\"\\\\])*+\"|[^\\s;|&()<>])++)"); // a word
 
     /** What may stand before the program: keywords, assignments, and wrappers with their options. */
-    private static final Pattern PREFIX = Pattern.compile("[!{$]|if|then|else|do|while|until|exec|env|sudo|\\w+=.*|-.*");
+    private static final Pattern PREFIX =
+            Pattern.compile("[!{$]|if|then|else|do|while|until|exec|env|sudo|\\w+=.*|-.*");
 
     private ShellCommands() {}
 

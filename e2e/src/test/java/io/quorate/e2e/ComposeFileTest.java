@@ -83,17 +83,24 @@ class ComposeFileTest {
                 .at("/providers/0/options/path")
                 .asText();
 
-        assertThat(ComposeService.named(source.getHost()).ports()).anyMatch(port -> port.endsWith(":" + source.getPort()));
-        assertThat(grafanaFile(dashboards + "/quorate.json").path("uid").asText()).isEqualTo("quorate");
+        assertThat(ComposeService.named(source.getHost()).ports())
+                .anyMatch(port -> port.endsWith(":" + source.getPort()));
+        assertThat(grafanaFile(dashboards + "/quorate.json").path("uid").asText())
+                .isEqualTo("quorate");
     }
 
     private static JsonNode grafanaFile(String path) throws IOException {
         ComposeService grafana = ComposeService.named("grafana");
         assertThat(grafana.mounts()).containsKey(path);
-        return ComposeService.yaml(ComposeService.FILE.resolveSibling(grafana.mounts().get(path)));
+        return ComposeService.yaml(
+                ComposeService.FILE.resolveSibling(grafana.mounts().get(path)));
     }
 
     private static List<String> targets(Path file) throws IOException {
-        return ComposeService.yaml(file).requiredAt("/0/targets").valueStream().map(JsonNode::asText).toList();
+        return ComposeService.yaml(file)
+                .requiredAt("/0/targets")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 }

@@ -189,7 +189,8 @@ class EscrowExampleTest {
                 .findFirst()
                 .orElseThrow()
                 .replace("net/genesis.json", "genesis.json")
-                .replaceAll("quorate (?!verify)\\w+", "$0 --rpc " + alice.client().url());
+                .replaceAll(
+                        "quorate (?!verify)\\w+", "$0 --rpc " + alice.client().url());
     }
 
     private String run(String lines) throws IOException, InterruptedException {

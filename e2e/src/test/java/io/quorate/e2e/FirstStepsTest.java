@@ -31,7 +31,8 @@ class FirstStepsTest {
         try (TestNetwork testNetwork = new TestNetwork(directory, "local", ALICE, BOB, CHARLIE)) {
             Document page = Document.of("start.md");
             List<List<String>> blocks = page.blocks("sh").stream()
-                    .map(block -> withFreePorts(block, testNetwork.members()).lines().toList())
+                    .map(block ->
+                            withFreePorts(block, testNetwork.members()).lines().toList())
                     .toList();
             assertThat(blocks).hasSize(6);
             List<String> nodes = blocks.get(1);
@@ -72,14 +73,13 @@ class FirstStepsTest {
     }
 
     private static String withFreePorts(String block, List<Member> members) {
-        return PORT.matcher(block)
-                .replaceAll(match -> {
-                    int port = Integer.parseInt(match.group());
-                    return String.valueOf(
-                            match.group(1) == null
-                                    ? members.get(port - 9944).rpc()
-                                    : members.get(port - 30333).peers());
-                });
+        return PORT.matcher(block).replaceAll(match -> {
+            int port = Integer.parseInt(match.group());
+            return String.valueOf(
+                    match.group(1) == null
+                            ? members.get(port - 9944).rpc()
+                            : members.get(port - 30333).peers());
+        });
     }
 
     private List<String> arguments(String line) {

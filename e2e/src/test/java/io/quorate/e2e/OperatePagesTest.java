@@ -19,7 +19,8 @@ class OperatePagesTest {
 
         List<String> runnable = new ArrayList<>();
         try (Stream<Path> files = Files.list(Path.of("..", "docs", "operate"))) {
-            for (String page : files.map(file -> "operate/" + file.getFileName()).toList()) {
+            for (String page :
+                    files.map(file -> "operate/" + file.getFileName()).toList()) {
                 if (!Document.of(page).blocks("sh").isEmpty()) {
                     runnable.add(page);
                 }

@@ -50,8 +50,8 @@ class PrometheusTest {
         directory = shared;
         services.startValidators(shared);
         Files.copy(CONFIG.resolve("prometheus").resolve("alerts.yml"), shared.resolve("alerts.yml"));
-        List<String> command =
-                new ArrayList<>(List.of(program.toString(), "--web.listen-address=127.0.0.1:" + port, "--log.level=warn"));
+        List<String> command = new ArrayList<>(
+                List.of(program.toString(), "--web.listen-address=127.0.0.1:" + port, "--log.level=warn"));
         command.addAll(services.preparePrometheus(shared.resolve("prometheus")));
         prometheus = List.of(new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -151,18 +151,25 @@ class PrometheusTest {
     @Test
     void aPublishedRpcPortLetsEverybodyReadButNotUseTheNodesKeys() throws Exception {
         for (Member member : services.members()) {
-            assertThat(callFromOutside(member, "chain.head", Map.of()).at("/result/height").asLong()).isPositive();
-            assertThat(callFromOutside(member, "kv.put", Map.of("key", "k", "value", "v")).at("/error/code").asInt())
+            assertThat(callFromOutside(member, "chain.head", Map.of())
+                            .at("/result/height")
+                            .asLong())
+                    .isPositive();
+            assertThat(callFromOutside(member, "kv.put", Map.of("key", "k", "value", "v"))
+                            .at("/error/code")
+                            .asInt())
                     .isEqualTo(-32_007);
         }
     }
 
     private JsonNode callFromOutside(Member member, String method, Map<String, ?> parameters) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + ComposeProcesses.OUTSIDE + ":" + member.rpc()))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://" + ComposeProcesses.OUTSIDE + ":" + member.rpc()))
                 .version(HttpClient.Version.HTTP_1_1)
                 .POST(HttpRequest.BodyPublishers.ofString(Rpc.body(method, parameters)))
                 .build();
-        return Rpc.JSON.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        return Rpc.JSON.readTree(
+                http.send(request, HttpResponse.BodyHandlers.ofString()).body());
     }
 
     @Test
@@ -212,7 +219,9 @@ class PrometheusTest {
         int[] calls = {0};
         Await.until("all to be well by the alert rules", () -> rules() + "\n" + state(), () -> {
             try {
-                var unused = services.members().get(0).client()
+                var unused = services.members()
+                        .get(0)
+                        .client()
                         .result("kv.put", Map.of("key", "well-" + calls[0]++, "value", "x"));
                 boolean allFinalize = data(finalizing).path("result").size() == 3;
                 Map<String, String> states = rules();

@@ -281,7 +281,8 @@ class RecoveryTest {
                 if (line.startsWith(START)) {
                     start(line.substring(START.length()));
                 } else if (line.startsWith("quorate ")) {
-                    succeed(line.substring("quorate ".length()).replace("http://127.0.0.1:9944", rpc.url().toString()));
+                    succeed(line.substring("quorate ".length())
+                            .replace("http://127.0.0.1:9944", rpc.url().toString()));
                 } else {
                     shell(line);
                 }

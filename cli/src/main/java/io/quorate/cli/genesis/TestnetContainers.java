@@ -20,7 +20,10 @@ record TestnetContainers(List<Endpoint> endpoints) {
                 # Ports are published on this machine's loopback only, without TLS. Commands take
                 # --rpc-token-file validator-1/data/rpc-token, and so on. targets.yml lists the metrics for Prometheus.
                 services:
-                """ + IntStream.range(0, endpoints.size()).mapToObj(i -> service(i, user)).collect(Collectors.joining());
+                """
+                + IntStream.range(0, endpoints.size())
+                        .mapToObj(i -> service(i, user))
+                        .collect(Collectors.joining());
     }
 
     /** The published metrics ports, for Prometheus's file-based service discovery. */

@@ -16,12 +16,12 @@ import java.util.Optional;
  */
 public final class MessageShape {
     /**
- * The most items in all lists of a message, at any depth: the limits of nested lists multiply, and an item of two bytes
- * takes hundreds on the heap (receipts.md, The binary form).
- */
-private static final int MAX_ITEMS = 400_000;
+     * The most items in all lists of a message, at any depth: the limits of nested lists multiply, and an item of two bytes
+     * takes hundreds on the heap (receipts.md, The binary form).
+     */
+    private static final int MAX_ITEMS = 400_000;
 
-private final String name;
+    private final String name;
     private final List<Field> fields;
 
     private MessageShape(String name, List<Field> fields) {
@@ -79,19 +79,22 @@ private final String name;
     void check(byte[] bytes) {
         try {
             if (check(CodedInputStream.newInstance(bytes)) > MAX_ITEMS) {
-throw new IllegalArgumentException("a " + name + " has more than " + MAX_ITEMS + " list items"); }
+                throw new IllegalArgumentException("a " + name + " has more than " + MAX_ITEMS + " list items");
+            }
         } catch (IOException e) {
             throw new IllegalArgumentException("a " + name + " is not a protobuf message: " + e.getMessage(), e);
         }
     }
 
     /** Returns the number of list items. */
-private int check(CodedInputStream in) throws IOException { int items = 0;
+    private int check(CodedInputStream in) throws IOException {
+        int items = 0;
         int[] counts = new int[fields.size()];
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             int at = indexOf(tag);
             Field field = fields.get(at);
-            counts[at]++; items += field.count() > 1 ? 1 : 0;
+            counts[at]++;
+            items += field.count() > 1 ? 1 : 0;
             if (counts[at] > field.count()) {
                 throw refused(field.number(), "occurs more than " + field.count() + " times");
             }
@@ -108,7 +111,10 @@ private int check(CodedInputStream in) throws IOException { int items = 0;
                 items += field.shape().get().check(in);
                 in.popLimit(outer);
             } else {
-                in.skipRawBytes(length); } } return items;
+                in.skipRawBytes(length);
+            }
+        }
+        return items;
     }
 
     private int indexOf(int tag) {

@@ -1,8 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import java.util.stream.Collectors;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -16,9 +13,12 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -130,8 +130,10 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
     }
 
     private Optional<String> gap(Subject vote) {
-// Read once: without finality a gap has thousands of views.
-Set<Subject> restored = since(new Round(vote.round().epoch(), vote.parentView().next())).collect(Collectors.toCollection(LinkedHashSet::new));
+        // Read once: without finality a gap has thousands of views.
+        Set<Subject> restored = since(
+                        new Round(vote.round().epoch(), vote.parentView().next()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         for (View view = vote.view().plus(-1); view.isAfter(vote.parentView()); view = view.plus(-1)) {
             Round round = new Round(vote.round().epoch(), view);
             if (!restored.contains(Subject.nullify(round))) {
@@ -145,14 +147,17 @@ Set<Subject> restored = since(new Round(vote.round().epoch(), vote.parentView().
         return stored().filter(subject -> subject.round().equals(round)).isPresent();
     }
 
-private List<Subject> of(Round round) {
-return since(round).filter(subject -> subject.round().equals(round)).toList();
-}
+    private List<Subject> of(Round round) {
+        return since(round).filter(subject -> subject.round().equals(round)).toList();
+    }
 
-/** The certificates from a round on that a restart restores: from the journal, and up to its floor from the store. */
-private Stream<Subject> since(Round first) {
-Round floor = journal.floor();
-Stream<Subject> archived = first.isAfter(floor) ? Stream.empty() : store.durableCertificates().filter(subject -> !subject.round().isAfter(floor));
-return Stream.concat(journal.certificates().stream(), archived).filter(subject -> !first.isAfter(subject.round()));
-}
+    /** The certificates from a round on that a restart restores: from the journal, and up to its floor from the store. */
+    private Stream<Subject> since(Round first) {
+        Round floor = journal.floor();
+        Stream<Subject> archived = first.isAfter(floor)
+                ? Stream.empty()
+                : store.durableCertificates().filter(subject -> !subject.round().isAfter(floor));
+        return Stream.concat(journal.certificates().stream(), archived)
+                .filter(subject -> !first.isAfter(subject.round()));
+    }
 }

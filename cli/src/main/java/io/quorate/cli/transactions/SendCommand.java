@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "%nThe operations are applied atomically. The input is a JSON object or an array of objects,"
                     + " each with an \"operation\":",
             "registerInstance, openDecision, castVote, commitBallot, revealBallot, putValue, deleteValue, pruneDecision;",
-            "the other members are the parameters of the corresponding RPC method (docs/spec/ledger.md).",
+            "the other members are the parameters of the corresponding RPC method (docs/reference/rpc.md).",
             "A name without a slash is completed with the key's member.%n"
         },
         sortOptions = false,

@@ -22,7 +22,10 @@ const client = new Client(url);
 
 // The node only selects among files that we already trust. A real program has one genesis file.
 const files = genesisFile ? [genesisFile] : ["../config/chains/dev.json", "../config/chains/local.json"];
-const { chain } = await client.head();
+const { chain } = await client.head().catch((error: Error) => {
+  console.error(`${error.message}\nIs quorate devnet running?`);
+  process.exit(1);
+});
 const genesis = files.map((file) => parseGenesis(readFileSync(file))).find(({ chainId }) => chainId === chain);
 if (!genesis) throw new Error("the node runs another chain: pass its genesis file after the URL");
 
@@ -41,13 +44,13 @@ const run = randomUUID().slice(0, 8);
 const reviewers = ["ann", "ben", "cleo"].map((name) => ({ instanceId: `${name}-${run}`, signer: newSigner() }));
 await Promise.all(reviewers.map(({ instanceId, signer }) => send(signer, quorum.register({ instanceId }))));
 
-const policyFile = JSON.stringify({
+const policyText = JSON.stringify({
   chain: genesis.chainId,
   electors: reviewers.map(({ instanceId }) => instanceId),
   quorum: "majority",
   keys: reviewers.map(({ instanceId, signer }) => ({ elector: instanceId, key: toHex(signer.publicKey) })),
 });
-const policy = parsePolicy(genesis, policyFile);
+const policy = parsePolicy(genesis, policyText);
 
 // The pipeline asks, and two reviewers vote for the artifact's hash.
 const pipeline = newSigner();

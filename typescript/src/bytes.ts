@@ -1,6 +1,6 @@
 import { numberToBytesBE } from "@noble/curves/utils.js";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
+import { concatBytes, isBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 
 export { bytesToHex as toHex, hexToBytes as fromHex } from "@noble/hashes/utils.js";
 export { equalBytes as equal } from "@noble/curves/utils.js";
@@ -12,7 +12,9 @@ export const MIB = 1 << 20;
 export const ZERO_HASH: Uint8Array = new Uint8Array(32);
 
 export function bytesOf(content: Content): Uint8Array {
-  return typeof content === "string" ? utf8ToBytes(content) : content;
+  if (typeof content === "string") return utf8ToBytes(content);
+  if (isBytes(content)) return content;
+  throw new TypeError(`expected unparsed text or a Uint8Array, but got ${typeof content}: check the arguments`);
 }
 
 /** The `|` of encodings.md. */

@@ -78,7 +78,9 @@ const hybrid: Scheme = {
 
 export function schemeNamed(name: string): Scheme {
   const scheme = [classical, postQuantum, hybrid].find((candidate) => candidate.name === name);
-  if (!scheme) throw new UnsupportedSchemeError(name, "use the Java client or the quorate command");
+  if (!scheme) {
+    throw new UnsupportedSchemeError(name, "use ed25519, ml-dsa-65 or ed25519+ml-dsa-65, or else the Java client");
+  }
   return scheme;
 }
 

@@ -1,7 +1,7 @@
 import type { DescMessage, MessageInitShape } from "@bufbuild/protobuf";
 import { blake3 } from "@noble/hashes/blake3.js";
 import { fromHex, join, sized, uint } from "./bytes.js";
-import { wellFormed } from "./errors.js";
+import { FormatError, messageOf, wellFormed } from "./errors.js";
 import { CallSchema as KvCall } from "./gen/quorate/kv_pb.js";
 import { CallSchema as MembersCall, Role } from "./gen/quorate/members_pb.js";
 import { CallSchema as QuorumCall } from "./gen/quorate/quorum_pb.js";
@@ -17,7 +17,12 @@ export interface Operation {
 
 /** A call of any module, given the schema that protobuf-es generates for its call message. */
 export function operation<D extends DescMessage>(module: string, schema: D, call: MessageInitShape<D>): Operation {
-  return { module, call: encode(schema, call) };
+  try {
+    return { module, call: encode(schema, call) };
+  } catch (cause) {
+    const remedy = "pass one object with the fields of its .proto file, and bytes as a Uint8Array";
+    throw new FormatError(`invalid call of ${module}: ${remedy} (${messageOf(cause)})`, { cause });
+  }
 }
 
 type Kinds<D extends DescMessage> =

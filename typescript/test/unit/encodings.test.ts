@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { FieldDescriptorProto_Label as Label, FieldDescriptorProto_Type as Type } from "@bufbuild/protobuf/wkt";
-import { FormatError, proveInstanceKey, toHex, verifyAnyReceipt } from "@quorate/client";
+import { createSigner, FormatError, kv, proveInstanceKey, toHex, verifyAnyReceipt } from "@quorate/client";
 import { SchemaSchema } from "@quorate/client/proto/chain";
 import { parseJson } from "#internal/json";
 import { encode } from "#internal/protobuf";
@@ -11,6 +11,12 @@ import { genesisNamed } from "../support.js";
 test("JSON is strict", () => {
   const invalid = ["", "{}{}", "[1,]", "[01]", "[1]//", '"\t"', "\u00a0{}", "\f{}", '{"a":1,"a":1}', "[".repeat(9999)];
   for (const text of invalid) assert.throws(() => parseJson(text, Infinity), FormatError, text);
+});
+
+test("mistakes that plain JavaScript allows are explained", () => {
+  assert.throws(() => kv.put({ key: "a", value: "text" as never }), /bytes as a Uint8Array/);
+  assert.throws(() => verifyAnyReceipt(genesisNamed("open"), {} as never), /unparsed text/);
+  assert.throws(() => createSigner("Ed25519" as never, new Uint8Array(32)), /use ed25519/);
 });
 
 test("__proto__ is an ordinary member", () => {

@@ -62,7 +62,8 @@ public record KeyProofFile(
     /** The key with its proof, after a check that the chain will not refuse it for naming another member or owner key. */
     public NewKey messageFor(String name, PublicKey ownerKey) {
         if (!member.equals(name)) {
-            throw OperatorException.failure("the proof is for member " + member + ": make one with --member " + name);
+            throw OperatorException.failure("the proof is for member " + member + ", not " + name
+                    + ": use the node (--rpc) or owner key of " + member + ", or make a proof with --member " + name);
         }
         if (provenRole() != Role.OWNER && !owner.equals(ownerKey)) {
             throw OperatorException.failure(

@@ -42,7 +42,7 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
                         ErrorCode.NO_INSTANCE_KEY,
                         elsewhere
                                 ? "instance \"" + instance + "\" is registered, but its key is not on this node: vote"
-                                        + " where it was registered, or sign the transaction yourself"
+                                        + " where it was registered, or sign the transaction yourself (quorate vote --key)"
                                 : "instance \"" + instance
                                         + "\" is not registered: register it first (system.register, or quorate"
                                         + " register)")

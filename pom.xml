@@ -725,6 +725,10 @@
     <profile>
       <!-- Measures what the tests cover; the module cli writes the report. -->
       <id>coverage</id>
+      <properties>
+        <!-- A bug cannot be planted in a class that JaCoCo has instrumented. -->
+        <excludedGroups>full,exhaustive,planted</excludedGroups>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * Some invariants hold for any number of Byzantine validators. Bugs that break them are found even if liveness or
  * agreement is lost.
  */
+@Tag("planted")
 class BeyondTolerancePlantedTest {
     @Test
     void anHonestValidatorAccusedByForgedVotesIsReported() {

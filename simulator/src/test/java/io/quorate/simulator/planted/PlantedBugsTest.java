@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each planted bug breaks the expected invariant in a scenario that passes without the bug. */
+@Tag("planted")
 class PlantedBugsTest {
     /** Any change of the protocol shifts the timing of a run, so a scenario is tried with this many seeds. */
     private static final int TIMINGS = 200;

@@ -404,15 +404,17 @@ class VerifierPoolTest {
     void untrustedPeersDoNotDelayTrustedPeers() throws InterruptedException {
         verificationGate = new CountDownLatch(1);
         for (int i = 0; i < 1_000; i++) {
-            verifierPool.receive(EVE, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(i))));
+            verifierPool.receive(EVE, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(500 + i))));
             verifierPool.receive(EVE, vote(1, i + 1));
         }
-        Thread untrustedPeers = verifyingThreads.poll(1, TimeUnit.MINUTES);
+        assertThat(verifiedInline(2))
+                .as("a vote and a transaction, each blocking its own pool")
+                .isZero();
         verifierPool.receive(BOB, proposal(1));
 
-        assertThat(verifyingThreads.poll(1, TimeUnit.MINUTES))
+        assertThat(verifyingThreads.poll(1, TimeUnit.MINUTES).getName())
                 .as("the thread that checks the proposal")
-                .isNotEqualTo(untrustedPeers);
+                .startsWith("verifier-");
         assertThat(verifyingThreads).isEmpty();
         verificationGate.countDown();
     }

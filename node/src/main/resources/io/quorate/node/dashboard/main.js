@@ -244,7 +244,9 @@ function showRound() {
   for (const step of byId('phases').children) mark(step, 'now', step.dataset.phase === phase ? 'yes' : 'no');
   const silent = set.validators.filter(({ index }) => !shown.votes.some((vote) => vote.index === index));
   const waiting = shown.view === state.view ? `Waiting for ${state.waitingFor}. ` : '';
-  setText(byId('waiting'), waiting + (silent.length === 0 ? 'Every validator has voted.' : `No vote from ${silent.map(label).join(', ')}.`));
+  // The node does not verify or record votes that come after their quorum.
+  const absent = `${phase === 'FINALIZED' ? 'Final without waiting for' : 'No vote counted from'} ${silent.map(label).join(', ')}.`;
+  setText(byId('waiting'), waiting + (silent.length === 0 ? 'Every validator has voted.' : absent));
   setText(byId('round-title'), `View ${whole(shown.view)}`);
   setText(byId('round-place'), `epoch ${whole(shown.epoch)} · led by ${nameOf(shown.leader)} · ${outcome}`);
   const kinds = ['notarize', 'finalize', 'nullify'].filter((kind) => kind !== 'nullify' || shown.votes.some((vote) => vote.kind === kind));

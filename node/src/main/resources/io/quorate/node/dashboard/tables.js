@@ -57,7 +57,7 @@ function faultTolerance(validators, toleratedPower) {
 function phaseOf(validator, round) {
   if (round === undefined) return '–';
   const kinds = round.votes.filter((vote) => vote.index === validator.index).map((vote) => vote.kind);
-  if (kinds.length === 0) return validator.index === round.leader ? 'leader' : 'no vote yet';
+  if (kinds.length === 0) return validator.index === round.leader ? 'leader' : 'no vote counted';
   return PHASE_AFTER_VOTE[ORDER[Math.max(...kinds.map((kind) => ORDER.indexOf(kind)))]];
 }
 
@@ -65,7 +65,7 @@ function phaseOf(validator, round) {
 function lastVoteOf(validator, round) {
   const last = round?.votes.filter((vote) => vote.index === validator.index).sort((one, other) => one.afterMicros - other.afterMicros).pop();
   if (last !== undefined) return [last.kind, ` after ${millis(Math.max(0, last.afterMicros - (round.proposedMicros ?? 0)) / 1000)}`];
-  return ['none', validator.lastVote === undefined ? ' in this epoch' : `, last seen ${ago(validator.lastVote.agoMillis)}`];
+  return [validator.lastVote === undefined ? 'none in this epoch' : `last seen ${ago(validator.lastVote.agoMillis)}`, ''];
 }
 
 function penaltyScore(score) {

@@ -2,6 +2,7 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.Approval;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.protocol.receipt.Check;

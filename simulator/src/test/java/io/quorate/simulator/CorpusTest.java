@@ -3,6 +3,7 @@ package io.quorate.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.fleet.GovernanceMix;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
@@ -16,7 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every invariant holds for the first seeds of the generator, and for the stored scenarios that once failed.
- * {@code -Dstore=NAME -Dstore.seed=SEED} adds a scenario of the soak to these.
+ * {@code -Dstore=NAME -Dstore.seed=SEED} adds a scenario of the soak to these; with {@code -Dstore.governance=true} it
+ * is a scenario on a chain of members.
  */
 class CorpusTest {
     private static final long VIEWS = 30;
@@ -49,7 +51,12 @@ class CorpusTest {
     static List<String> regressions() throws IOException {
         String name = System.getProperty("store");
         if (name != null) {
-            StoredScenarios.write("regressions/" + name, RandomMix.of(Long.getLong("store.seed"), SOAK_VIEWS));
+            long seed = Long.getLong("store.seed");
+            StoredScenarios.write(
+                    "regressions/" + name,
+                    Boolean.getBoolean("store.governance")
+                            ? GovernanceMix.of(seed, SOAK_VIEWS)
+                            : RandomMix.of(seed, SOAK_VIEWS));
         }
         return StoredScenarios.in("regressions");
     }

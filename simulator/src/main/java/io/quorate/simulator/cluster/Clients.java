@@ -43,7 +43,7 @@ final class Clients {
     /** All nodes have started and are connected by then. */
     private static final long DEMO_START_MICROS = 50_000;
 
-    /** Time until a client retries after a node's mempool was full. */
+    /** Time until a client retries after a node's mempool was full, or after the node started. */
     private static final long RETRY_MICROS = 100_000;
 
     private static final long LIFETIME_MILLIS = 600_000;
@@ -210,7 +210,7 @@ final class Clients {
 
     /**
      * Submits one marker transaction to each of these nodes. All of them must become final after the network healed, so
-     * a client retries while a mempool is full.
+     * a client retries while a mempool is full, and after each start of its node.
      */
     List<TransactionId> submitMarkers(List<SimulatedNode> machines) {
         List<TransactionId> given = new ArrayList<>();
@@ -272,13 +272,7 @@ final class Clients {
     }
 
     private void retry(Transaction transaction, SimulatedNode node) {
-        world.queue().after(RETRY_MICROS, () -> {
-            if (node.isRunning()) {
-                deliver(transaction, node);
-            } else {
-                retry(transaction, node);
-            }
-        });
+        world.queue().after(RETRY_MICROS, () -> deliver(transaction, node));
     }
 
     // ---- events of nodes
@@ -301,8 +295,11 @@ final class Clients {
         }
     }
 
-    /** A node that stops forgets its mempool, so its client submits the marker again. */
-    void resubmitMarker(SimulatedNode node) {
+    /**
+     * A node's replica has started with an empty mempool. Its client submits the marker again, since the node may have
+     * been down when the marker came, or may have stopped before it forwarded it.
+     */
+    void started(SimulatedNode node) {
         Optional.ofNullable(markerOfNode.get(node.number()))
                 .filter(marker -> !world.checker().isFinal(marker.id()))
                 .ifPresent(marker -> retry(marker, node));

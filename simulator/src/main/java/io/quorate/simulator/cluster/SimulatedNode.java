@@ -403,6 +403,7 @@ final class SimulatedNode {
         signerLink.keepConnected();
         sync.ifPresent(machines -> machines.start(network));
         world.report(observer -> observer.started(world.queue().now(), number));
+        world.clients().started(this);
         world.topology().connectAll(this);
         if (runs(started)) {
             tickAdversaries();
@@ -750,10 +751,7 @@ final class SimulatedNode {
             // After a move to another disk, the journal may have votes of epochs that the node has yet to reach.
             checkVotesSentAgain(running);
             if (isReplaced()) {
-                after(0, () -> {
-                    kill(false, RESTART_DOWNTIME, "is stopped for its new key");
-                    world.clients().resubmitMarker(this);
-                });
+                after(0, () -> kill(false, RESTART_DOWNTIME, "is stopped for its new key"));
             }
         }
         if (begun) {

@@ -274,7 +274,6 @@ final class SimulatedSync {
         node.after(random.below(4 * tickMicros), () -> {
             node.kill(false, Duration.ZERO, why);
             node.start();
-            world.clients().resubmitMarker(node);
         });
     }
 }

@@ -14,7 +14,7 @@
     <protobuf.version>4.36.2</protobuf.version>
   </properties>
   <dependencies>
-    <!-- The module interface, the built-in modules and the Java client. A node provides them. -->
+    <!-- The module interface, the built-in modules and the Java client. A node provides the first two to a module. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>client</artifactId>

@@ -50,7 +50,7 @@ final class BlockExecutor {
         this.parent = parent;
         this.block = block;
         this.totalWork = modules.upgrade(state, events);
-        this.router = modules.of(state).orElseThrow();
+        this.router = modules.forBlock(state).orElseThrow();
         ExecutionScope own = new ExecutionScope(state, WorkMeter.unlimited());
         PastSets.prune(own.state(), block.time()).forEach(epoch -> SlashRecords.forget(own.state(), epoch));
         Production.count(own.state(), block.epoch(), block.proposer());

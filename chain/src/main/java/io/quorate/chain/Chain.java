@@ -53,7 +53,7 @@ import java.util.function.Consumer;
 
 /**
  * Executes blocks: replay protection, members, governance, staking and slashing, and the calls of the modules in force.
- * Thread-safe: all data is in the states passed to it.
+ * All data is in the states passed to it. Thread-safe, but blocks must be executed by one thread at a time.
  */
 public final class Chain implements Application {
     /** Maximum number of modules. Each may add the work of a transaction to a block, as upkeep. */
@@ -163,9 +163,23 @@ public final class Chain implements Application {
         return modules.unsupported(state);
     }
 
-    /** Why this node could not apply an upgrade to a state, as a line that says what to install; empty if it is ready. */
+    /**
+     * Why this node is not ready for an upgrade, as a line that says what to do: it lacks code, or the latest call of
+     * {@link #tryUpgrade} has failed. Empty if neither is the case.
+     */
     public Optional<String> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
         return modules.unsupported(state, upgrade);
+    }
+
+    /**
+     * Runs the migrations of an upgrade on a state, and discards their changes. This can take as long as a full block,
+     * and a faulty module may never return.
+     *
+     * @param state a state that does not change meanwhile
+     * @return whether this node has the code, and the migrations succeeded
+     */
+    public boolean tryUpgrade(ReadableState state, GovernanceProto.Upgrade upgrade) {
+        return modules.tryUpgrade(state, upgrade);
     }
 
     private Refusal unsupportedRefusal(ReadableState state) {
@@ -185,14 +199,14 @@ public final class Chain implements Application {
                     restart.get().stateRoot(), StateChanges.NONE, List.of(), List.of(), genesis.validators(), 0);
         }
         Overlay state = StakingRules.firstEntries(genesis);
-        modules.of(state).orElseThrow().hosts().forEach(host -> host.initialize(state));
+        modules.forBlock(state).orElseThrow().hosts().forEach(host -> host.initialize(state));
         StateChanges changes = StateChanges.of(MerkleState.empty(), state.changes());
         return new Execution(
                 changes.over(MerkleState.empty()).root(), changes, List.of(), List.of(), genesis.validators(), 0);
     }
 
     /**
-     * Passes a query to a module. An {@link Error} of the module and a failed read pass through.
+     * Passes a query to a module. A {@link VirtualMachineError} and a failed read pass through.
      *
      * @param state a final state that does not change meanwhile, with the height and the time of its block
      * @param request a message of the module's query type

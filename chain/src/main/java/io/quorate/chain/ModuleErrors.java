@@ -11,6 +11,7 @@ public interface ModuleErrors {
      * Called on the thread that ran the module. Any sender may be able to cause it, so a log must be rate-limited.
      *
      * @param method the method of {@link ChainModule}, such as {@code execute}
+     * @param exception a {@link VirtualMachineError} leaves the call without a result; anything else fails it
      */
     void onException(String module, String method, Throwable exception);
 }

@@ -23,8 +23,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Calls one module. Whatever the module throws leaves as a {@link RejectedException}, except the faults of the machine: an
- * {@link Error} and a failed read of the state pass through. Thread-safe.
+ * Calls one module. Whatever the module throws leaves as a {@link RejectedException}, except the faults of the machine,
+ * which other nodes need not share: a {@link VirtualMachineError} and a failed read of the state pass through. The
+ * classes of a module's messages are its code too, so decoding and encoding them is guarded alike. See ledger.md, Modules
+ * in jars. Thread-safe.
  */
 record ModuleHost<S extends Message, C extends Message, R extends Message, Q extends Message>(
         ChainModule<S, C, R, Q> module,
@@ -38,7 +40,12 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleHost<S, C, R, Q> of(
             ChainModule<S, C, R, Q> module, ModuleSpec spec, ChainRules rules, ModuleErrors errors) {
         ModuleSchema<S, C, R, Q> schema = module.schema();
-        return new ModuleHost<>(module, schema, schema.decodeSettings(spec.settings()), rules, errors);
+        try {
+            return new ModuleHost<>(module, schema, schema.decodeSettings(spec.settings()), rules, errors);
+        } catch (Error e) {
+            rethrowMachineFault(errors, schema.name(), "schema", e);
+            throw new IllegalArgumentException("module " + schema.name() + " cannot decode its settings: " + e, e);
+        }
     }
 
     void initialize(Overlay state) {
@@ -64,11 +71,12 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
 
     /** Decodes and checks a call, as {@link Router#decode}. */
     Router.Call decode(ByteString encoded) {
-        C call = Encoding.decodeStrictly(schema.call(), encoded);
+        C call;
         try {
+            call = Encoding.decodeStrictly(schema.call(), encoded);
             module.check(call);
         } catch (Exception | Error e) {
-            rethrowError("check", e);
+            rethrowMachineFault(errors, schema.name(), "check", e);
             if (e instanceof IllegalArgumentException || e instanceof RejectedException) {
                 throw e;
             }
@@ -76,7 +84,8 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         }
         return (scope, block, transaction, sender) -> run(scope, "execute", () -> {
             R result = module.execute(new ModuleContexts.OfCall(this, scope, block, transaction, sender), call);
-            return Result.of(schema.name(), Objects.requireNonNull(result, "execute returned null"));
+            return Result.of(schema.name(), Objects.requireNonNull(result, "execute returned null"))
+                    .encode();
         });
     }
 
@@ -123,6 +132,9 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
                 Message answer = module.query(new ModuleContexts.OfQuery(this, scope, height, time), request);
                 return new Chain.Answer.Found(Objects.requireNonNull(answer, "query returned null"));
             } catch (IllegalArgumentException e) {
+                machineFault(e).ifPresent(fault -> {
+                    throw fault;
+                });
                 return new Chain.Answer.Refused(
                         new Refusal(Chain.MALFORMED_QUERY, "malformed query: " + e.getMessage()));
             }
@@ -134,7 +146,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         try {
             value = code.get();
         } catch (Exception | Error e) { // other JVM languages throw checked exceptions without declaring them
-            rethrowError(method, e);
+            rethrowMachineFault(errors, schema.name(), method, e);
             scope.rethrow();
             throw e instanceof RejectedException rejected ? rejected : unexpected(method, e);
         }
@@ -142,16 +154,29 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         return value;
     }
 
-    /** Reports and throws an error, also one that reflection, a future or a library has wrapped in an exception. */
-    private void rethrowError(String method, Throwable thrown) {
+    private static void rethrowMachineFault(ModuleErrors errors, String module, String method, Throwable thrown) {
+        machineFault(thrown).ifPresent(fault -> {
+            errors.onException(module, method, fault);
+            throw fault;
+        });
+    }
+
+    /**
+     * Finds a stack overflow, an exhausted heap or another fault of the JVM, also one that reflection, a future or a
+     * library has wrapped.
+     *
+     * <p>All other errors count as one failure. The JVM throws the error of a failed initializer at the first use of a
+     * class and a {@link NoClassDefFoundError} at later ones, so nodes may see different types for the same bug.
+     */
+    private static Optional<VirtualMachineError> machineFault(Throwable thrown) {
         Throwable cause = thrown;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
-            if (cause instanceof Error error) {
-                errors.onException(schema.name(), method, error);
-                throw error;
+            if (cause instanceof VirtualMachineError fault) {
+                return Optional.of(fault);
             }
             cause = cause.getCause();
         }
+        return Optional.empty();
     }
 
     private RejectedException unexpected(String method, Throwable exception) {

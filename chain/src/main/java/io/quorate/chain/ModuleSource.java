@@ -15,6 +15,11 @@ public interface ModuleSource {
         return Optional.empty();
     }
 
+    /** A source of the same code that shares no loaded class of a jar with this one. It loads nothing yet. */
+    default ModuleSource withNewClassLoaders() {
+        return this;
+    }
+
     /** A source that finds these modules by name and version, whatever jar the chain names. */
     static ModuleSource of(List<? extends ChainModule<?, ?, ?, ?>> modules) {
         List<ChainModule<?, ?, ?, ?>> all = List.copyOf(modules);

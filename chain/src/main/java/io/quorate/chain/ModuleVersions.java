@@ -1,6 +1,7 @@
 package io.quorate.chain;
 
 import com.google.protobuf.ByteString;
+import io.quorate.chain.LoadedModules.Revision;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.GovernanceFailures;
 import io.quorate.chain.governance.Upgrades;
@@ -13,48 +14,68 @@ import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
-/** Gives the modules that are in force on a state, and runs the migrations of upgrades. Thread-safe. */
+/**
+ * Gives the modules that are in force on a state, and runs the migrations of upgrades. Thread-safe, but blocks must be
+ * executed by one thread at a time.
+ *
+ * <p>The modules are loaded twice: once to execute blocks, and once for all that has no result on the chain, such as
+ * admission, queries and trial migrations. The latter run on other threads. If they shared classes with blocks, a block
+ * could meet a class that a stack overflow has just left unusable, before its class loader is discarded.
+ */
 final class ModuleVersions {
     private final ChainRules rules;
-    private final ModuleSource source;
-    private final ModuleErrors errors;
+    private final LoadedModules executing;
+    private final LoadedModules reading;
 
-    /** A cache of the highest revision seen. Older states are rare: they are on a fork, or were read just before a change. */
-    private volatile Revision newest;
+    /** The highest revision seen. Older states are rare: they are on a fork, or were read just before a change. */
+    private final AtomicReference<Revision> newest;
 
-    private record Revision(long number, ByteString digest, Router router) {}
+    private volatile Optional<FailedTrial> failedTrial = Optional.empty();
+
+    private record FailedTrial(GovernanceProto.Upgrade upgrade, String reason) {}
 
     ModuleVersions(ChainRules rules, ModuleSource source, ModuleErrors errors) {
+        Revision genesis = new Revision(0, ByteString.EMPTY, rules.genesis().modules());
         this.rules = rules;
-        this.source = source;
-        this.errors = errors;
-        this.newest = new Revision(
-                0, ByteString.EMPTY, new Router(rules, rules.genesis().modules(), source, errors));
+        this.executing = new LoadedModules(rules, source, errors);
+        this.reading = new LoadedModules(rules, source, errors);
+        this.newest = new AtomicReference<>(genesis);
+        // This refuses a genesis whose modules are missing or invalid.
+        executing.router(genesis);
     }
 
     /** The modules of the newest state seen. No result may depend on them. */
     Router newest() {
-        return newest.router();
+        return reading.router(Objects.requireNonNull(newest.get()));
     }
 
-    /** The modules in force; empty if this node lacks one. */
+    /** The modules in force, for admission and queries; empty if this node lacks one. */
     Optional<Router> of(ReadableState state) {
+        return inForce(reading, state);
+    }
+
+    /** The modules in force, to execute a block; empty if this node lacks one. */
+    Optional<Router> forBlock(ReadableState state) {
+        return inForce(executing, state);
+    }
+
+    private Optional<Router> inForce(LoadedModules code, ReadableState state) {
         Configuration configuration = new Configuration(rules.genesis(), state);
         GovernanceProto.Configuration stored = configuration.stored();
-        Revision cached = newest;
-        if (cached.digest().equals(stored.getDigest())) {
-            return Optional.of(cached.router());
+        Optional<Router> cached = code.cached(stored.getDigest());
+        if (cached.isPresent()) {
+            return cached;
         }
-        List<ModuleSpec> specs = configuration.modules();
-        if (missing(specs).isPresent()) {
+        Revision revision = new Revision(stored.getRevision(), stored.getDigest(), configuration.modules());
+        if (missing(code, revision.specs()).isPresent()) {
             return Optional.empty();
         }
-        Router router = new Router(rules, specs, source, errors);
-        if (stored.getRevision() >= cached.number()) {
-            newest = new Revision(stored.getRevision(), stored.getDigest(), router);
-        }
+        Router router = code.router(revision);
+        newest.updateAndGet(known -> revision.number() >= known.number() ? revision : known);
         return Optional.of(router);
     }
 
@@ -62,16 +83,41 @@ final class ModuleVersions {
     Optional<String> unsupported(ReadableState state) {
         Configuration configuration = new Configuration(rules.genesis(), state);
         return unknownProtocol(configuration.protocolVersion())
-                .or(() -> of(state).isPresent() ? Optional.empty() : missing(configuration.modules()))
+                .or(() -> forBlock(state).isPresent() ? Optional.empty() : missing(executing, configuration.modules()))
                 .map(need -> "the chain needs " + need)
-                .or(() -> due(state).flatMap(upgrade -> unsupported(state, upgrade)));
+                .or(() -> due(state).flatMap(upgrade -> lacks(executing, state, upgrade)));
     }
 
-    /** Why this node could not apply an upgrade. */
+    /** Why this node is not ready for an upgrade: it lacks code, or the latest trial has failed. */
     Optional<String> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
+        return lacks(reading, state, upgrade)
+                .or(() -> failedTrial
+                        .filter(trial -> trial.upgrade().equals(upgrade))
+                        .map(FailedTrial::reason));
+    }
+
+    private Optional<String> lacks(LoadedModules code, ReadableState state, GovernanceProto.Upgrade upgrade) {
         return unknownProtocol(upgrade.getProtocolVersion())
-                .or(() -> missing(new Configuration(rules.genesis(), state).modulesAfter(upgrade)))
+                .or(() -> missing(code, new Configuration(rules.genesis(), state).modulesAfter(upgrade)))
                 .map(need -> "upgrade " + upgrade.getName() + " needs " + need);
+    }
+
+    /** Runs the migrations of an upgrade, and discards their changes. Returns whether they succeeded. */
+    boolean tryUpgrade(ReadableState state, GovernanceProto.Upgrade upgrade) {
+        if (lacks(reading, state, upgrade).isPresent()) {
+            return false;
+        }
+        Optional<String> failure;
+        try {
+            failure = migrate(reading, new ExecutionScope(state, new WorkMeter(Chain.MAX_BLOCK_WORK)), upgrade);
+        } catch (VirtualMachineError e) {
+            failure = Optional.of(e.getClass().getSimpleName());
+        }
+        failedTrial = failure.map(code -> new FailedTrial(
+                upgrade,
+                "a trial migration of upgrade " + upgrade.getName() + " failed with " + code
+                        + ": cancel it by a proposal with --cancel-upgrade, and propose a corrected one"));
+        return failure.isEmpty();
     }
 
     private static Optional<GovernanceProto.Upgrade> due(ReadableState state) {
@@ -87,7 +133,8 @@ final class ModuleVersions {
                         + ": install a release of Quorate that has it, and restart the node");
     }
 
-    private Optional<String> missing(List<ModuleSpec> specs) {
+    private static Optional<String> missing(LoadedModules code, List<ModuleSpec> specs) {
+        ModuleSource source = code.source();
         return specs.stream()
                 .filter(spec -> source.find(spec).isEmpty())
                 .findFirst()
@@ -111,29 +158,36 @@ final class ModuleVersions {
         }
         GovernanceProto.Upgrade upgrade = due.get();
         ExecutionScope scope = new ExecutionScope(state, new WorkMeter(Chain.MAX_BLOCK_WORK));
-        String failure;
-        try {
-            Event applied = migrate(scope, upgrade);
+        Optional<String> failure = migrate(executing, scope, upgrade);
+        if (failure.isPresent()) {
+            events.add(Upgrades.abandon(state, upgrade.getName(), failure.get()));
+        } else {
             scope.state().applyTo(state);
-            events.add(applied);
-            return scope.meter().used();
-        } catch (RejectedException e) {
-            failure = e.failure().code();
-        } catch (WorkMeter.ExhaustedException e) {
-            failure = ChainFailures.WORK_LIMIT_EXCEEDED.code();
-        } catch (IllegalArgumentException e) {
-            scope.rethrowReadFailure();
-            failure = GovernanceFailures.INVALID_SETTINGS.code();
+            events.addAll(scope.events());
         }
-        events.add(Upgrades.abandon(state, upgrade.getName(), failure));
         return scope.meter().used();
     }
 
-    private Event migrate(ExecutionScope scope, GovernanceProto.Upgrade upgrade) {
+    /** Applies an upgrade to a scope. Returns the code of the failure, if any; the scope must then be discarded. */
+    private Optional<String> migrate(LoadedModules code, ExecutionScope scope, GovernanceProto.Upgrade upgrade) {
+        try {
+            scope.events().add(install(code, scope, upgrade));
+            return Optional.empty();
+        } catch (RejectedException e) {
+            return Optional.of(e.failure().code());
+        } catch (WorkMeter.ExhaustedException e) {
+            return Optional.of(ChainFailures.WORK_LIMIT_EXCEEDED.code());
+        } catch (IllegalArgumentException e) {
+            scope.rethrowReadFailure();
+            return Optional.of(GovernanceFailures.INVALID_SETTINGS.code());
+        }
+    }
+
+    private Event install(LoadedModules code, ExecutionScope scope, GovernanceProto.Upgrade upgrade) {
         Configuration configuration = new Configuration(rules.genesis(), scope.state());
         List<ModuleSpec> before = configuration.modules();
         List<ModuleSpec> after = configuration.modulesAfter(upgrade);
-        Router router = new Router(rules, after, source, errors);
+        Router router = code.create(after);
         for (ModuleSpec spec : Upgrades.listed(upgrade, after)) {
             Optional<Integer> from = before.stream()
                     .filter(old -> old.name().equals(spec.name()))

@@ -43,7 +43,8 @@ final class Router implements ModuleChecks {
 
     /** A call that was decoded and checked. */
     interface Call {
-        Result execute(ExecutionScope scope, BlockContext block, Transaction transaction, Sender sender);
+        /** Returns the encoded {@link Result}. */
+        byte[] execute(ExecutionScope scope, BlockContext block, Transaction transaction, Sender sender);
     }
 
     Router(ChainRules rules, List<ModuleSpec> specs, ModuleSource source, ModuleErrors errors) {
@@ -81,8 +82,15 @@ final class Router implements ModuleChecks {
 
     @Override
     public boolean acceptsSettings(ModuleSpec spec, WorkMeter meter) {
+        ModuleHost<?, ?, ?, ?> host = host(spec.name()).orElseThrow();
+        // An exception is how a module rejects settings, so only the faults of the machine are reported.
+        ModuleErrors faults = (module, method, thrown) -> {
+            if (thrown instanceof VirtualMachineError) {
+                host.errors().onException(module, method, thrown);
+            }
+        };
         try {
-            ModuleHost.of(host(spec.name()).orElseThrow().module(), spec, rules, ModuleErrors.IGNORE)
+            ModuleHost.of(host.module(), spec, rules, faults)
                     .install(new ExecutionScope(key -> Optional.empty(), meter), Optional.empty());
             return true;
         } catch (IllegalArgumentException | RejectedException e) {
@@ -150,8 +158,9 @@ final class Router implements ModuleChecks {
                     throw ChainFailures.GOVERNANCE_NOT_ALONE.reject();
                 }
                 Governance.Call call = Governance.decode(operation.getCall());
-                return (scope, block, transaction, sender) ->
-                        call.execute(context(scope, block, transaction, sender), this, scope.onFailure());
+                return (scope, block, transaction, sender) -> call.execute(
+                                context(scope, block, transaction, sender), this, scope.onFailure())
+                        .encode();
             }
             default -> {
                 return host(operation.getModule())
@@ -162,7 +171,8 @@ final class Router implements ModuleChecks {
     }
 
     private Call privileged(Function<StakingContext, Result> rule) {
-        return (scope, block, transaction, sender) -> rule.apply(context(scope, block, transaction, sender));
+        return (scope, block, transaction, sender) ->
+                rule.apply(context(scope, block, transaction, sender)).encode();
     }
 
     private StakingContext context(ExecutionScope scope, BlockContext block, Transaction transaction, Sender sender) {

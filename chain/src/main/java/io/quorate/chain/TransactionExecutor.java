@@ -72,9 +72,7 @@ final class TransactionExecutor {
         List<byte[]> results = new ArrayList<>(calls.size());
         int bytes = 0;
         for (current = 0; current < calls.size(); current++) {
-            byte[] result = calls.get(current)
-                    .execute(scope, block, transaction, sender)
-                    .encode();
+            byte[] result = calls.get(current).execute(scope, block, transaction, sender);
             scope.meter().charge(Price.BYTE_WRITTEN, result.length);
             bytes += result.length;
             if (bytes > MAX_RESULT_BYTES) {

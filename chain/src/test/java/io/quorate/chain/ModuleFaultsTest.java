@@ -86,6 +86,7 @@ class ModuleFaultsTest {
                 case "malformed" -> throw new IllegalArgumentException("no such call");
                 case "overflow" -> throw new StackOverflowError();
                 case "wrapped" -> throw new IllegalArgumentException(new StackOverflowError());
+                case "unlinked" -> throw new NoClassDefFoundError();
                 default -> {}
             }
         }
@@ -213,6 +214,34 @@ class ModuleFaultsTest {
     }
 
     @Test
+    void linkageInitializerAndAssertionErrorsFailLikeAnException() {
+        for (Error error : List.of(
+                new NoClassDefFoundError(),
+                new NoSuchMethodError(),
+                new ExceptionInInitializerError(new IllegalArgumentException()),
+                new AssertionError(),
+                new Error("not implemented"))) {
+            fault = context -> {
+                throw error;
+            };
+            upkeep = context -> {
+                context.put(MARKS, "upkeep", NONE);
+                throw error;
+            };
+            assertThat(Failure.of(failureOf(FAULTY))).isEqualTo(ChainFailures.MODULE_ERROR.with());
+        }
+        assertThat(reported).containsOnly("beginBlock", "execute");
+    }
+
+    @Test
+    void aLinkageErrorInACheckIsRefusedAtAdmissionAndFailsInABlock() {
+        assertThat(Failure.of(failureOf(call("unlinked")))).isEqualTo(ChainFailures.MODULE_ERROR.with());
+        assertThat(chain.withhold(state, NOW, transaction(call("unlinked"))))
+                .map(Refusal::code)
+                .contains("MODULE_ERROR");
+    }
+
+    @Test
     void aModuleCannotCatchItsWayOutOfTheWorkLimit() {
         Consumer<WriteContext> caught = swallowing(ModuleFaultsTest::exhaust);
         for (Consumer<WriteContext> each :
@@ -292,7 +321,7 @@ class ModuleFaultsTest {
 
     @Test
     void anErrorOfTheMachineMakesAProposalInvalidAndIsNoResult() {
-        for (Error error : List.of(new StackOverflowError(), new NoClassDefFoundError(), new AssertionError())) {
+        for (Error error : List.of(new StackOverflowError(), new OutOfMemoryError(), new InternalError())) {
             fault = context -> {
                 throw error;
             };

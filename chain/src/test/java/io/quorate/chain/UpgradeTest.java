@@ -12,6 +12,7 @@ import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.proto.GovernanceProto.Action;
+import io.quorate.chain.proto.GovernanceProto.Upgrade;
 import io.quorate.crypto.hash.Hash;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -127,6 +128,70 @@ class UpgradeTest {
                 .filteredOn(event -> event.name().equals("governance.upgrade.cancelled"))
                 .map(event -> event.fields().get("reason"))
                 .containsExactly(code);
+    }
+
+    private void scheduleMigration(Consumer<Store> migration) {
+        chain.install(new Notes(2) {
+            @Override
+            public void migrate(Store store, int fromVersion) {
+                super.migrate(store, fromVersion);
+                migration.accept(store);
+            }
+        });
+        chain.decide(upgrade(1, 2, Duration.ZERO));
+    }
+
+    private Upgrade scheduled() {
+        return Configuration.upgrade(chain.state()).orElseThrow().getUpgrade();
+    }
+
+    @Test
+    void aClassThatIsMissingInAMigrationCancelsTheUpgradeAndTheChainGoesOn() {
+        scheduleMigration(store -> {
+            throw new NoClassDefFoundError("example/Helper");
+        });
+        declareReady("a", "b", "c");
+
+        assertThat(versionInNextEpoch()).isEqualTo("v1");
+        assertThat(chain.note("migrated")).isEmpty();
+        assertThat(Configuration.upgrade(chain.state())).isEmpty();
+    }
+
+    @Test
+    void aTrialSeesThePresentStateAndChangesNothing() {
+        scheduleMigration(store -> store.get(Notes.NOTES, "b/x").orElseThrow());
+
+        assertThat(chain.chain.tryUpgrade(chain.state(), scheduled())).isFalse();
+        assertThat(chain.chain.unsupported(chain.state(), scheduled()).orElseThrow())
+                .startsWith("a trial migration of upgrade next failed with MODULE_ERROR");
+
+        chain.send("b operator", write("b/x"));
+
+        assertThat(chain.chain.tryUpgrade(chain.state(), scheduled())).isTrue();
+        assertThat(chain.chain.unsupported(chain.state(), scheduled())).isEmpty();
+        assertThat(chain.note("migrated")).isEmpty();
+        assertThat(chain.chain.schemas().find("notes").orElseThrow().version()).isOne();
+    }
+
+    @Test
+    void aStackOverflowFailsATrial() {
+        scheduleMigration(store -> {
+            throw new StackOverflowError();
+        });
+
+        assertThat(chain.chain.tryUpgrade(chain.state(), scheduled())).isFalse();
+        assertThat(chain.chain.unsupported(chain.state(), scheduled()).orElseThrow())
+                .contains("StackOverflowError");
+    }
+
+    @Test
+    void aNodeWhoseTrialFailedStillExecutesTheUpgradeThatAQuorumIsReadyFor() {
+        scheduleMigration(store -> store.get(Notes.NOTES, "b/x").orElseThrow());
+        assertThat(chain.chain.tryUpgrade(chain.state(), scheduled())).isFalse();
+        chain.send("b operator", write("b/x"));
+        declareReady("a", "b", "c");
+
+        assertThat(versionInNextEpoch()).isEqualTo("v2");
     }
 
     @Test

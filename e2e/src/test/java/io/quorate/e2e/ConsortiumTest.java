@@ -457,7 +457,16 @@ class ConsortiumTest {
         Path build = Files.createDirectories(directory.resolve("escrow-2"));
         Path file = Files.writeString(build.resolve("Escrow.java"), source);
         assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", "-cp", ESCROW + ":" + Shell.classPath(), file.toString()))
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "--release",
+                                "17",
+                                "-cp",
+                                ESCROW + ":" + Shell.classPath(),
+                                file.toString()))
                 .isZero();
         Path jar = Files.copy(ESCROW, directory.resolve("escrow-2.jar"));
         try (FileSystem zip = FileSystems.newFileSystem(jar)) {

@@ -53,6 +53,7 @@ import java.util.stream.Stream;
  *
  * <p>Each transaction is a block, one second after the last. Every block is executed twice, in different milliseconds of the
  * real clock; a difference fails the test and names the first key that differs. So does an exception in {@code beginBlock}.
+ * Run the test with assertions enabled, as Maven and Gradle do by default, because nodes enable them in modules.
  * Senders are any names (see {@link #account}) of guests, or {@linkplain #ofMembers of members}. Not thread-safe.
  */
 public final class ModuleTester<C extends Message, R extends Message, Q extends Message> {

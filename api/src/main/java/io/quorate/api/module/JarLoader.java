@@ -9,24 +9,42 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads classes from a jar in memory, so that a node runs the bytes that it hashed even if the file is rebuilt. Classes
- * of the node's own libraries, such as Protobuf, take precedence.
+ * Loads classes and resources from a jar in memory, so that a node runs the bytes that it hashed even if the file is
+ * rebuilt. Besides the jar, its classes see only the JDK and the {@link SharedClasses}, so the libraries of the node
+ * cannot change a module's results. See ledger.md, Modules in jars. Thread-safe.
  */
 final class JarLoader extends ClassLoader {
-    private final Map<String, byte[]> entries = new HashMap<>();
+    /** The class file version of Java 17. A newer class would run on some nodes and fail on others. */
+    private static final int MAX_CLASS_VERSION = 61;
 
-    JarLoader(byte[] jar) throws IOException {
-        super(ChainModule.class.getClassLoader());
+    private static final int CLASS_VERSION_OFFSET = 6;
+
+    private final Map<String, byte[]> entries;
+
+    /** Creates a loader for the result of {@link #unpack}, which several loaders may share. */
+    JarLoader(Map<String, byte[]> entries) {
+        super(ClassLoader.getPlatformClassLoader());
+        this.entries = entries;
+        // The options -ea and -da of one node must not decide whether a call fails.
+        clearAssertionStatus();
+        setDefaultAssertionStatus(true);
+    }
+
+    /** Reads the files in a jar, by name. */
+    static Map<String, byte[]> unpack(byte[] jar) throws IOException {
+        Map<String, byte[]> entries = new HashMap<>();
         try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(jar))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 entries.put(entry.getName(), in.readAllBytes());
@@ -35,20 +53,51 @@ final class JarLoader extends ClassLoader {
         if (entries.isEmpty()) {
             throw new IOException("it is not a jar");
         }
+        return Map.copyOf(entries);
+    }
+
+    /**
+     * Runs code with this loader as the thread's context class loader, which is where {@code ServiceLoader} and many
+     * libraries look for classes.
+     */
+    <T> T call(Supplier<T> code) {
+        Thread thread = Thread.currentThread();
+        ClassLoader previous = thread.getContextClassLoader();
+        thread.setContextClassLoader(this);
+        try {
+            return code.get();
+        } finally {
+            thread.setContextClassLoader(previous);
+        }
+    }
+
+    /** As {@link #call}, for code without a result. */
+    void run(Runnable code) {
+        call(() -> {
+            code.run();
+            return true;
+        });
     }
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
+        if (SharedClasses.contains(name)) {
+            // A copy in the jar is ignored: the node and the module exchange objects of these classes.
+            return Class.forName(name, false, ChainModule.class.getClassLoader());
+        }
         byte[] bytes = entries.get(name.replace('.', '/') + ".class");
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }
+        if (bytes.length >= CLASS_VERSION_OFFSET + Character.BYTES
+                && ByteBuffer.wrap(bytes).getChar(CLASS_VERSION_OFFSET) > MAX_CLASS_VERSION) {
+            throw new UnsupportedClassVersionError(name + " was compiled for a newer version than Java 17");
+        }
         return defineClass(name, bytes, 0, bytes.length);
     }
 
-    /** Without those of the parent, so that {@code ServiceLoader} finds the providers of this jar only. */
     @Override
-    public Enumeration<URL> getResources(String name) {
+    protected Enumeration<URL> findResources(String name) {
         return Collections.enumeration(Stream.ofNullable(findResource(name)).toList());
     }
 

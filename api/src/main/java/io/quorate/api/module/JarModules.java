@@ -38,6 +38,11 @@ final class JarModules implements ModuleSource {
     }
 
     @Override
+    public ModuleSource withNewClassLoaders() {
+        return new JarModules(jars);
+    }
+
+    @Override
     public synchronized Optional<String> defect(ModuleSpec spec) {
         return jarOf(spec)
                 .filter(jar -> find(spec).isEmpty())

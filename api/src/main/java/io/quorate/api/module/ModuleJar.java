@@ -12,17 +12,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/** A jar of modules, read into memory. None of its code runs before {@link #load}. Immutable. */
+/** A jar of modules, read into memory. None of its code runs before {@link #load}. Thread-safe. */
 public final class ModuleJar {
     private static final int MAX_BYTES = 64 << 20;
 
     private final Path file;
     private final byte[] bytes;
     private final Hash hash;
+
+    /** The unpacked files, which all class loaders of this jar share; empty before the first is created. */
+    private Map<String, byte[]> entries = Map.of();
 
     private ModuleJar(Path file, byte[] bytes) {
         this.file = file;
@@ -61,10 +64,12 @@ public final class ModuleJar {
     public List<ChainModule<?, ?, ?, ?>> load() {
         List<ChainModule<?, ?, ?, ?>> modules = new ArrayList<>();
         try {
-            for (ChainModule<?, ?, ?, ?> module : ServiceLoader.load(ChainModule.class, new JarLoader(bytes))) {
-                Objects.requireNonNull(module.schema(), "schema() returned null");
-                modules.add(module);
-            }
+            JarLoader loader = new JarLoader(entries());
+            loader.run(() -> {
+                for (ChainModule<?, ?, ?, ?> module : ServiceLoader.load(ChainModule.class, loader)) {
+                    modules.add(IsolatedModule.of(module, loader));
+                }
+            });
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot load " + file + ": " + e.getMessage(), e);
         } catch (Error | RuntimeException e) {
@@ -75,6 +80,13 @@ public final class ModuleJar {
                     file + " has no module: name its class in META-INF/services/" + ChainModule.class.getName());
         }
         return modules;
+    }
+
+    private synchronized Map<String, byte[]> entries() throws IOException {
+        if (entries.isEmpty()) {
+            entries = JarLoader.unpack(bytes);
+        }
+        return entries;
     }
 
     /** The entry of genesis for one of its modules, with the default settings. */

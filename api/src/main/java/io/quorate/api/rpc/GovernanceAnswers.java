@@ -127,6 +127,6 @@ public final class GovernanceAnswers {
             @Doc("the members that have declared that they are ready")
             Tally ready,
 
-            @Doc("what this node has to install; absent if it has everything")
+            @Doc("what this node has to install, or why its trial migration failed; absent if neither")
             Optional<String> lacks) {}
 }

@@ -79,6 +79,8 @@ class ModuleLoadingTest {
                                 null,
                                 null,
                                 "-proc:none",
+                                "--release",
+                                "17",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 source.toString()))

@@ -30,7 +30,9 @@ import java.util.List;
  * }</pre>
  *
  * <p><b>Loading.</b> The class is public, has a public constructor without arguments, and is named in its jar's {@code
- * META-INF/services/io.quorate.chain.module.ChainModule}. A module is trusted code: there is no sandbox.
+ * META-INF/services/io.quorate.chain.module.ChainModule}. It sees the classes of its jar, the JDK, Protobuf, this
+ * package and the built-in modules, and no other class of the node. A node may load it several times. Assertions are
+ * enabled. A module is trusted code: there is no sandbox.
  *
  * <p><b>Determinism.</b> Each method must depend on its arguments only: no clock, randomness, I/O, default locale or
  * mutable field, and no iteration in hash or identity order (that includes {@code Set.of} and {@code Map.of}). One
@@ -38,8 +40,9 @@ import java.util.List;
  * keep a context after the method has returned. A node whose result differs from the certified one stops.
  *
  * <p><b>Failures.</b> A transaction is applied whole or not at all. Throw {@link FailureReason#reject} to fail it with a
- * code of your own. Any other exception fails it with {@code MODULE_ERROR}. Never catch an {@link Error}: a stack
- * overflow is a fault of the machine, and must not become a result.
+ * code of your own. Any other exception, and a linkage, initializer or assertion error, fails it with {@code
+ * MODULE_ERROR}. Never catch an {@link Error}: a stack overflow or an exhausted heap is a fault of one machine, and must
+ * not become a result.
  *
  * <p><b>Work.</b> Reads, writes, events and their bytes are metered; a transaction can afford about 3,000 small writes.
  * Above the limit it fails with {@code WORK_LIMIT_EXCEEDED}, even if the module catches the exception. The module's own
@@ -64,7 +67,8 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
 
     /**
      * Converts the entries of an earlier version, in the first block after an upgrade. All modules of the upgrade share
-     * the work limit of one block. An exception or an exhausted limit cancels the whole upgrade.
+     * the work limit of one block. An exception or an exhausted limit cancels the whole upgrade. Each validator
+     * also runs it on its latest state before it declares itself ready, and discards the changes.
      */
     default void migrate(Store store, int fromVersion) {}
 

@@ -28,8 +28,12 @@ public final class ModuleErrorLog implements ModuleErrors {
         Long last = lastLogged.get(module + "." + method);
         if (last == null || now - last >= INTERVAL.toNanos()) {
             lastLogged.put(module + "." + method, now);
-            if (exception instanceof Error) {
-                LOG.error("module {} threw an error in {}; that call has no result", module, method, exception);
+            if (exception instanceof VirtualMachineError) {
+                LOG.error(
+                        "module {} threw an error of the JVM in {}; that call has no result",
+                        module,
+                        method,
+                        exception);
             } else {
                 LOG.warn("module {} threw an exception in {}; only that call fails", module, method, exception);
             }

@@ -15,20 +15,23 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Declares on chain that this validator's member is ready, once the node has all that a scheduled upgrade needs. Until
- * then it says what to install. Not thread-safe.
+ * Declares on chain that this validator's member is ready, once the node has all that a scheduled upgrade needs, and its
+ * migrations have succeeded in a trial on the latest state. Until then it logs what to do. A trial runs the code of
+ * modules, which may never return, so this class needs a thread of its own. Not thread-safe.
  */
 final class UpgradeReadiness {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
-    /** A declaration expires after this time, and is then sent again. */
+    /** A declaration expires after this time, and is then sent again. A failed trial is repeated as often. */
     static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
     private final ChainId chainId;
@@ -37,7 +40,9 @@ final class UpgradeReadiness {
     private final Consumer<Transaction> submit;
     private ByteString plan = ByteString.EMPTY;
     private BlockTime expiry = new BlockTime(0);
-    private String warned = "";
+
+    /** The warnings that were logged for the scheduled upgrade. They name the few reasons why a node is not ready. */
+    private final Set<String> warned = new HashSet<>();
 
     UpgradeReadiness(ChainId chainId, Chain chain, Signer operator, Consumer<Transaction> submit) {
         this.chainId = chainId;
@@ -47,7 +52,7 @@ final class UpgradeReadiness {
     }
 
     /**
-     * Looks at the latest final state.
+     * Looks at the latest final state, which must not change meanwhile.
      *
      * @param time the time of its block
      * @param voting whether this node signs votes. The member's other nodes do not speak for it, and a validator that has just
@@ -56,18 +61,17 @@ final class UpgradeReadiness {
     void check(ReadableState state, BlockTime time, boolean voting) {
         Optional<UpgradePlan> scheduled = Configuration.upgrade(state).filter(found -> !found.getDue());
         if (scheduled.isEmpty()) {
-            warned = "";
+            warned.clear();
             return;
         }
-        Optional<String> missing = chain.unsupported(state, scheduled.get().getUpgrade());
-        if (missing.isPresent()) {
-            warn(missing.get());
-        } else if (voting) {
-            declare(scheduled.get(), new Members(state).sender(operator.publicKey()), time);
+        if (voting) {
+            declare(state, scheduled.get(), time);
         }
+        chain.unsupported(state, scheduled.get().getUpgrade()).ifPresent(this::warn);
     }
 
-    private void declare(UpgradePlan scheduled, Sender sender, BlockTime time) {
+    private void declare(ReadableState state, UpgradePlan scheduled, BlockTime time) {
+        Sender sender = new Members(state).sender(operator.publicKey());
         if (!(sender instanceof Sender.Active active) || !sender.has(Role.OPERATOR)) {
             warn("cannot declare that this node is ready for upgrade "
                     + scheduled.getUpgrade().getName() + ": its account key " + sender.address()
@@ -80,6 +84,9 @@ final class UpgradeReadiness {
         }
         plan = scheduled.getProposal();
         expiry = time.plus(RETRY_INTERVAL);
+        if (!chain.tryUpgrade(state, scheduled.getUpgrade())) {
+            return;
+        }
         // The expiry tells the attempts apart, so they need no salt.
         Transaction.Draft draft = new Transaction.Draft(
                 chainId,
@@ -91,8 +98,7 @@ final class UpgradeReadiness {
     }
 
     private void warn(String line) {
-        if (!line.equals(warned)) {
-            warned = line;
+        if (warned.add(line)) {
             LOG.warn("{}", line);
         }
     }

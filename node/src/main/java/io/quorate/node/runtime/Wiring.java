@@ -57,6 +57,7 @@ import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
@@ -338,9 +339,11 @@ final class Wiring {
                 chain,
                 keys.account().signer(),
                 transaction -> transactionIntake.submit(List.of(transaction)));
-        events.every(CHECK_INTERVAL, () -> {
+        resources.add(TimerThread.named("upgrade")).every(CHECK_INTERVAL, () -> {
             ReplicaSnapshot replica = published.snapshot();
-            readiness.check(store.state(), replica.head().time(), replica.signing() == SigningState.SIGNING);
+            try (StateSnapshot state = store.snapshot()) {
+                readiness.check(state, replica.head().time(), replica.signing() == SigningState.SIGNING);
+            }
         });
         DiskLog diskLog = new DiskLog();
         resources

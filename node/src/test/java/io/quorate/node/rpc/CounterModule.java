@@ -11,6 +11,7 @@ import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.module.Table;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,14 +27,24 @@ public final class CounterModule implements ChainModule<Int64Value, StringValue,
     private static final FailureReason RESERVED = FailureReason.of("RESERVED", "the name {} is reserved");
     private static final FailureReason NO_COUNTER = FailureReason.of("NO_COUNTER", "there is no counter {}");
 
-    /** Writes a jar that names this class, which is then loaded from the class path. */
+    /** Writes a jar that holds this class. */
     public static Path jar(Path directory) throws IOException {
         Path file = directory.resolve("counter.jar");
-        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
-            out.putNextEntry(new ZipEntry("META-INF/services/" + ChainModule.class.getName()));
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file));
+                InputStream code = CounterModule.class.getResourceAsStream("CounterModule.class")) {
+            out.putNextEntry(entry(CounterModule.class.getName().replace('.', '/') + ".class"));
+            code.transferTo(out);
+            out.putNextEntry(entry("META-INF/services/" + ChainModule.class.getName()));
             out.write(CounterModule.class.getName().getBytes(StandardCharsets.UTF_8));
         }
         return file;
+    }
+
+    /** An entry with a fixed time, so that the jar always has the same hash. */
+    private static ZipEntry entry(String name) {
+        ZipEntry entry = new ZipEntry(name);
+        entry.setTime(0);
+        return entry;
     }
 
     @Override

@@ -3,18 +3,26 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.quorate.api.module.LoadedChain;
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.ReadContext;
+import io.quorate.chain.module.Store;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Ledger;
 import io.quorate.node.config.Chains;
+import io.quorate.node.health.UpgradeStatus;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.MerkleState;
@@ -27,12 +35,49 @@ import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A validator declares that it is ready by itself, and only if it is. */
 class UpgradeReadinessTest {
     private final Genesis genesis = Chains.load("dev");
-    private final Chain chain = LoadedChain.of(genesis).create(SignatureSchemes.ed25519(), ModuleErrors.IGNORE);
+    private int trials;
+    private boolean broken;
+
+    /** The module that the upgrades add. */
+    private final class Added implements ChainModule<Empty, Empty, Empty, Empty> {
+        private static final Empty NONE = Empty.getDefaultInstance();
+
+        @Override
+        public ModuleSchema<Empty, Empty, Empty, Empty> schema() {
+            return ModuleSchema.of("added", 1, NONE, NONE, NONE, NONE);
+        }
+
+        @Override
+        public void initialize(Store store, Empty settings) {
+            trials++;
+            if (broken) {
+                throw new NoClassDefFoundError("example/Helper");
+            }
+        }
+
+        @Override
+        public Empty execute(CallContext context, Empty call) {
+            return NONE;
+        }
+
+        @Override
+        public Message query(ReadContext context, Empty request) {
+            return NONE;
+        }
+    }
+
+    private final Chain chain = new Chain(
+            genesis,
+            Stream.concat(Ledger.MODULES.stream(), Stream.of(new Added())).toList(),
+            SignatureSchemes.ed25519(),
+            SignatureSchemes.ed25519(),
+            ModuleErrors.IGNORE);
     private final Signer alice = DevelopmentKeys.ALICE.account().signer();
     private MerkleState state = chain.genesis(genesis).changes().over(MerkleState.empty());
     private final List<Transaction> sent = new ArrayList<>();
@@ -58,7 +103,10 @@ class UpgradeReadinessTest {
                 .addActionsBuilder()
                 .getScheduleUpgradeBuilder()
                 .setName("next")
-                .setProtocolVersion(protocolVersion);
+                .setProtocolVersion(protocolVersion)
+                .addModulesBuilder()
+                .setName("added")
+                .setVersion(1);
         Operation request = OwnerRequests.operation(OwnerRequests.sign(
                 OwnerRequests.of(genesis.chain(), "alice", 1, expiry, List.of(approve.build())), alice));
         Transaction.Draft draft = new Transaction.Draft(
@@ -88,6 +136,27 @@ class UpgradeReadinessTest {
         schedule(2);
         readiness.check(state, now, true);
         assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void aNodeDeclaresNothingUntilATrialMigrationSucceeds() {
+        schedule(1);
+        broken = true;
+        readiness.check(state, now, true);
+        readiness.check(state, now, true);
+
+        assertThat(sent).isEmpty();
+        assertThat(trials).isOne();
+        assertThat(UpgradeStatus.of(chain, state, genesis.validators())
+                        .orElseThrow()
+                        .lacks()
+                        .orElseThrow())
+                .contains("trial migration of upgrade next failed with MODULE_ERROR");
+
+        broken = false;
+        readiness.check(state, now.plus(UpgradeReadiness.RETRY_INTERVAL.plusMillis(1)), true);
+
+        assertThat(sent).hasSize(1);
     }
 
     @Test

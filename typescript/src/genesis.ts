@@ -74,6 +74,7 @@ const genesisFile = object({
   maxBlockBytes: uint63,
   maxBlockTransactions: uint63,
   maxBlockOperations: withDefault(uint63, 10_000n),
+  storageBudget: optional(object({ bytes: uint63, period: duration })),
   validators: list(
     object({ name: text, consensusKey: hex, accountKey: hex, stake: uint63, file: optional(memberFile) }),
     1,
@@ -86,6 +87,13 @@ const genesisFile = object({
   restart: optional(object({ chain: hex, height: uint63, block: hex, stateRoot: hex })),
 });
 
+/** A development chain has no limit by default, and its canonical form omits that default. */
+function canonicalBudget(development: boolean, given: { bytes: bigint; period: string } | undefined) {
+  const period = "86400000ms";
+  if (!development) return given ?? { bytes: 2n ** 30n, period };
+  return given?.bytes === 10n ** 15n && given.period === period ? undefined : given;
+}
+
 /**
  * Reads the content of a genesis file. All verification rests on it, so never take it from the node that you check.
  * @throws {@link FormatError}
@@ -93,9 +101,10 @@ const genesisFile = object({
 export function parseGenesis(content: Content): Genesis {
   try {
     const file = genesisFile(parseJson(content, 8 * MIB), "genesis");
+    const canonical = { ...file, storageBudget: canonicalBudget(file.development, file.storageBudget) };
     return {
       name: file.name,
-      chainId: toHex(hash("quorate.genesis.v1", stringifyJson(file))),
+      chainId: toHex(hash("quorate.genesis.v1", stringifyJson(canonical))),
       access: file.access,
       schemes: file.scheme.split(","),
       validators: file.validators.map(({ consensusKey, stake }) => ({

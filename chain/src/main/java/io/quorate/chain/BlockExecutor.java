@@ -14,7 +14,9 @@ import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.MerkleState;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
@@ -22,6 +24,7 @@ import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Executes one block under its work limit: see ledger.md, Work. Proposers and validators take the same steps, and no step
@@ -34,6 +37,7 @@ final class BlockExecutor {
     private final Overlay state;
     private final Router router;
     private final BlockContext block;
+    private final BlockSpending spending;
     private final List<Transaction> included = new ArrayList<>();
     private final List<TransactionResult> results = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
@@ -44,8 +48,18 @@ final class BlockExecutor {
 
     private boolean hasEvidence;
 
+    /** Why a transaction cannot be in the block. */
+    sealed interface Exclusion {
+        /** It takes the block over its work limit. */
+        record BlockFull() implements Exclusion {}
+
+        /** The balance that must pay for it is used up. Later transactions may still be included. */
+        record OverBudget(Refusal refusal) implements Exclusion {}
+    }
+
     /** Begins the block with an upgrade that is due, and its upkeep. The node must have the modules for both. */
-    BlockExecutor(MerkleState parent, ModuleVersions modules, BlockContext block) {
+    BlockExecutor(MerkleState parent, ModuleVersions modules, BlockContext block, BlockSpending spending) {
+        this.spending = spending;
         this.state = new Overlay(parent);
         this.parent = parent;
         this.block = block;
@@ -61,32 +75,43 @@ final class BlockExecutor {
         }
     }
 
-    /** Executes a transaction and includes it, if it fits; otherwise changes nothing. The first one always fits. */
-    boolean tryInclude(Transaction transaction) {
+    /** Executes a transaction and includes it, or changes nothing and returns why not. The first never fills the block. */
+    Optional<Exclusion> tryInclude(Transaction transaction) {
         boolean evidence = SubmitEvidence.isAloneIn(transaction);
-        // The size of the validator set bounds the work of evidence, and no fault may be too large to slash.
-        ExecutionScope scope = evidence ? new ExecutionScope(state, WorkMeter.unlimited()) : new ExecutionScope(state);
+        ExecutionScope scope = scope(state, transaction);
         // The price of a transaction covers this lookup.
         Sender sender = new Members(state).sender(transaction.sender());
         TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(block, sender);
-        if (evidence && !hasEvidence) {
-            // Two certificates of a large set exceed the limit by themselves.
-            hasEvidence = true;
-        } else if (scope.meter().used() > Chain.MAX_BLOCK_WORK - limitedWork) {
-            return false;
-        } else {
-            limitedWork += scope.meter().used();
+        // Two certificates of a large set exceed the limit by themselves.
+        long work = evidence && !hasEvidence ? 0 : scope.meter().used();
+        if (work > Chain.MAX_BLOCK_WORK - limitedWork) {
+            return Optional.of(new Exclusion.BlockFull());
         }
+        Optional<Refusal> unpaid = spending.charge(state, sender, transaction, scope, result);
+        if (unpaid.isPresent()) {
+            return unpaid.map(Exclusion.OverBudget::new);
+        }
+        hasEvidence |= evidence;
+        limitedWork += work;
         close(scope, result instanceof TransactionResult.Ok);
         results.add(result);
         included.add(transaction);
-        return true;
+        return Optional.empty();
+    }
+
+    /** The scope in which a transaction executes on a state. */
+    static ExecutionScope scope(ReadableState state, Transaction transaction) {
+        // The size of the validator set bounds the work of evidence, and no fault may be too large to slash.
+        return SubmitEvidence.isAloneIn(transaction)
+                ? new ExecutionScope(state, WorkMeter.unlimited())
+                : new ExecutionScope(state);
     }
 
     /** Ends the block after the included transactions. Call it once. */
     Execution finish(Genesis genesis) {
         ExecutionScope scope = new ExecutionScope(state, WorkMeter.unlimited());
         TransactionWindow.advance(scope.state(), block.height(), block.time(), included);
+        spending.settle(scope.state());
         ValidatorSet next = block.validators();
         if (block.lastOfEpoch()) {
             next = new EpochEnd(scope.state(), block, genesis.staking(), scope.events()).run();

@@ -2,11 +2,14 @@ package io.quorate.chain;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.chain.BlockExecutor.Exclusion;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.OwnerAuthentication;
 import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.KeySchemes;
 import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Payer;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Operation;
@@ -16,6 +19,7 @@ import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.ChainRules;
+import io.quorate.chain.staking.PastSets;
 import io.quorate.chain.staking.StakingRules;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.window.TransactionWindow;
@@ -41,6 +45,8 @@ import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -237,7 +243,7 @@ public final class Chain implements Application {
         return execute(true, parent, context, transactions);
     }
 
-    /** @param proposing whether the block may end before its last transaction */
+    /** @param proposing whether the block may omit transactions */
     private Outcome execute(
             boolean proposing, MerkleState parent, BlockContext context, List<Transaction> transactions) {
         unsupported(parent).ifPresent(reason -> {
@@ -270,9 +276,17 @@ public final class Chain implements Application {
             return new Outcome.Invalid(
                     new Refusal(ALREADY_KNOWN, "transaction " + replayed.get() + " has executed before"));
         }
-        BlockExecutor block = new BlockExecutor(parent, modules, context);
+        BlockExecutor block = new BlockExecutor(parent, modules, context, spending(parent, context.time()));
         for (Transaction transaction : transactions) {
-            if (!block.tryInclude(transaction)) {
+            Optional<Exclusion> exclusion = block.tryInclude(transaction);
+            if (exclusion.isEmpty()) {
+                continue;
+            }
+            if (exclusion.get() instanceof Exclusion.OverBudget unpaid) {
+                if (!proposing) {
+                    return new Outcome.Invalid(unpaid.refusal());
+                }
+            } else {
                 return proposing
                         ? block.finish(rules.genesis())
                         : new Outcome.Invalid(new Refusal(
@@ -309,14 +323,63 @@ public final class Chain implements Application {
             // leaves.
             return Optional.of(INDEX_UNREADABLE);
         }
-        return refuseSender(parent, transaction);
+        Sender sender = new Members(parent).sender(transaction.sender());
+        return denial(sender, transaction)
+                .or(() -> sender.active()
+                        .flatMap(key -> refuseUsedUp(
+                                parent, time, Payer.general(key.member().getName())))
+                        // Only its execution shows who pays for a transaction of a lane.
+                        .filter(usedUp -> !SenderRights.isInLane(sender, transaction)));
     }
 
     @Override
     public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
-        Sender sender = new Members(state).sender(transaction.sender());
+        return denial(new Members(state).sender(transaction.sender()), transaction);
+    }
+
+    private Optional<Refusal> denial(Sender sender, Transaction transaction) {
         return SenderRights.denial(rules.genesis().access(), sender, transaction)
                 .map(Chain::refusal);
+    }
+
+    /** The members' balances on a state, under the budget of the block that follows it. */
+    public Balances balances(ReadableState state) {
+        return new Balances(state, configuration(state).parameters().storageBudget());
+    }
+
+    private BlockSpending spending(ReadableState parent, BlockTime time) {
+        return new BlockSpending(balances(parent), time);
+    }
+
+    private Optional<Refusal> refuseUsedUp(ReadableState state, BlockTime time, Payer payer) {
+        // This runs for every transaction, so it reads the parameters only if they can matter.
+        return Balances.wasUsedUp(state, payer) ? spending(state, time).refuse(payer) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
+        Sender sender = new Members(state).sender(transaction.sender());
+        Optional<Refusal> usedUp = sender.active().stream()
+                .flatMap(key -> StorageCosts.possiblePayers(key, transaction).stream())
+                .flatMap(payer -> refuseUsedUp(state, time, payer).stream())
+                .findFirst();
+        if (usedUp.isEmpty() || !SenderRights.isInLane(sender, transaction)) {
+            return usedUp;
+        }
+        return modules.of(state).flatMap(router -> {
+            Epoch epoch = PastSets.of(state).current();
+            // Whether a transaction of a lane succeeds depends neither on its block's height nor on the proposer.
+            BlockContext trial = new BlockContext(
+                    Height.ZERO,
+                    epoch,
+                    time,
+                    PastSets.find(state, time, epoch).orElseThrow(),
+                    new ValidatorIndex(0),
+                    false);
+            ExecutionScope scope = BlockExecutor.scope(state, transaction);
+            TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(trial, sender);
+            return spending(state, time).charge(state, sender, transaction, scope, result);
+        });
     }
 
     /**
@@ -411,7 +474,8 @@ public final class Chain implements Application {
             }
             ExecutionScope scope = new ExecutionScope(last);
             calls.forEach((name, own) -> router.host(name).ifPresent(host -> host.admit(scope, time, own)));
-            return Optional.empty();
+            // The caller has asked refuse about all other transactions, with a later time than that of the last block.
+            return share(last, transaction).lane() ? refuseOverBudget(last, time, transaction) : Optional.empty();
         } catch (RejectedException e) {
             return Optional.of(refusal(e));
         }

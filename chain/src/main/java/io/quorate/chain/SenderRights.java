@@ -47,16 +47,20 @@ final class SenderRights {
     }
 
     static Application.Share share(Sender sender, Transaction transaction) {
+        return sender.active()
+                .map(key -> new Application.Share(key.member().getName(), isInLane(sender, transaction)))
+                .orElse(Application.Share.GUEST);
+    }
+
+    /** Whether a member's transaction is a call of governance, a revocation or evidence, which nothing else may crowd out. */
+    static boolean isInLane(Sender sender, Transaction transaction) {
         // An instance key, the likeliest to leak, must not fill the lane that its revocation takes.
-        boolean lane = !sender.has(Role.INSTANCE)
+        return !sender.has(Role.INSTANCE)
                 && transaction.operations().size() == 1
                 && (isAlone(Governance.MODULE, transaction)
                         || SubmitEvidence.isAloneIn(transaction)
                         || InstanceKeyRules.isRevocation(
                                 transaction.operations().get(0)));
-        return sender.active()
-                .map(key -> new Application.Share(key.member().getName(), lane))
-                .orElse(Application.Share.GUEST);
     }
 
     private static boolean isAlone(String module, Transaction transaction) {

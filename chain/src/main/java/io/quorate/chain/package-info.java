@@ -8,6 +8,7 @@
  *         Router               finds the module of an operation, and decodes the call
  *           ModuleHost         the only caller of a module's code: turns whatever it does into a result or a failure
  *           staking, slashing  the chain's own rules
+ *       BlockSpending          charges each transaction to a member's storage budget, at the prices of StorageCosts
  *   ChainQueries, ModuleSchemas                 read access for nodes and clients
  * </pre>
  *

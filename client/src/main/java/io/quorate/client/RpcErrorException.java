@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,8 +19,8 @@ public final class RpcErrorException extends Exception {
     private static final int STORAGE_FAILED = -32011;
 
     /** Rejection codes that are specific to the node, not to the transaction. */
-    private static final Set<String> NODE_REFUSALS =
-            Set.of("LEFT_BEHIND", "MEMPOOL_FULL", "OVERLOADED", "STOPPED", "UNCHECKED", "UPGRADE_REQUIRED");
+    private static final Set<String> NODE_REFUSALS = Set.of(
+            "DISK_FULL", "LEFT_BEHIND", "MEMPOOL_FULL", "OVERLOADED", "STOPPED", "UNCHECKED", "UPGRADE_REQUIRED");
 
     private final int code;
     private final transient JsonNode data;
@@ -45,6 +46,15 @@ public final class RpcErrorException extends Exception {
      */
     public boolean mayHaveTakenEffect() {
         return code == NOT_FINAL_IN_TIME || (isNodeSpecific() && !hadNoEffect());
+    }
+
+    /**
+     * How long to wait before a retry, if the node says so. It does for {@code BUDGET_EXHAUSTED}, which every node answers
+     * until then, so the client tries no other node.
+     */
+    public Optional<Duration> retryAfter() {
+        JsonNode millis = data.path("retryAfterMillis");
+        return millis.isIntegralNumber() ? Optional.of(Duration.ofMillis(millis.longValue())) : Optional.empty();
     }
 
     JsonNode details() {

@@ -36,10 +36,12 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.protocol.types.wire.TransactionWire;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -289,5 +291,18 @@ final class EncodingVectors {
                         Check.CHAIN,
                         open.ledger.receipt("key", "colour"))
                 .put("genesis", "restarted");
+
+        out.genesis(
+                "budget",
+                GenesisFormat.tree(genesis.withStorageBudget(new StorageBudget(5_000_000_000L, Duration.ofHours(1)))));
+        ObjectNode production = GenesisFormat.tree(genesis.withAccess(Access.MEMBERS)
+                .restarted(
+                        genesis.chain(),
+                        last.time(),
+                        List.of(MemberFiles.founder(founder, new VotingPower(1))),
+                        genesis.parameters(),
+                        new Genesis.Restart(genesis.chain(), last.height(), last.id(), last.stateRoot())));
+        production.put("development", false).remove("restart");
+        out.genesis("production", production);
     }
 }

@@ -182,6 +182,20 @@ class FailoverTest {
         }
     }
 
+    @Test
+    void aFullDiskSendsTheClientToTheNextNodeButAUsedUpBudgetSaysWhenToRetry() throws Exception {
+        QuorateClient client = QuorateClient.at(
+                node("'error':{'code':-32001,'data':{'code':'DISK_FULL'}}").url(),
+                node("'error':{'code':-32001,'data':{'code':'BUDGET_EXHAUSTED','retryAfterMillis':1500}}")
+                        .url(),
+                node(status("PENDING")).url());
+
+        assertThatThrownBy(() -> client.submit(transaction, Duration.ZERO))
+                .isInstanceOfSatisfying(
+                        RpcErrorException.class,
+                        refusal -> assertThat(refusal.retryAfter()).contains(Duration.ofMillis(1_500)));
+    }
+
     /** One of the two nodes lies, or the expiry is wrong. Only after EXPIRED would the caller sign again. */
     @Test
     void expiredDoesNotOverruleExecuted() throws Exception {

@@ -14,6 +14,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
@@ -55,6 +56,9 @@ record GenesisJson(
         @Doc("in one block; default 10,000") @Values(min = Transaction.MAX_OPERATIONS, max = 1_000_000)
         Optional<Integer> maxBlockOperations,
 
+        @Doc("what each member may make the nodes store; default 1 GiB in 24h, and no limit for development")
+        Optional<Budget> storageBudget,
+
         @Doc("in set order") @Values(min = 1, max = ValidatorSet.LIMIT)
         List<Member> validators,
 
@@ -77,6 +81,13 @@ record GenesisJson(
 
             @Doc("its member file; optional only for development, and for a member that a restart inherits")
             Optional<MemberFileJson> file) {}
+
+    record Budget(
+            @Doc("the refill in one period, and the most that is saved up; the maximum means no limit")
+            @Values(min = StorageBudget.MIN_BYTES, max = StorageBudget.MAX_BYTES)
+            long bytes,
+
+            @Doc("1s to 24h") String period) {}
 
     record Stake(
             @Doc("in basis points; default 500") @Values(min = 0, max = Staking.WHOLE)
@@ -119,7 +130,7 @@ record GenesisJson(
             @Doc("of the new chain's first state") Hash stateRoot) {}
 
     /**
-     * The content with every default spelled out.
+     * The content with every default spelled out, except for the unlimited storage budget of a development chain.
      *
      * @param duration writes a duration
      * @param settings writes the settings of a module
@@ -160,6 +171,9 @@ record GenesisJson(
                 genesis.limits().bytes(),
                 genesis.limits().transactions(),
                 Optional.of(genesis.limits().operations()),
+                Optional.of(genesis.storageBudget())
+                        .filter(budget -> !genesis.development() || !budget.equals(StorageBudget.UNLIMITED))
+                        .map(budget -> new Budget(budget.bytes(), duration.apply(budget.period()))),
                 members,
                 Optional.of(new Stake(
                         Optional.of(staking.equivocationPenalty()),

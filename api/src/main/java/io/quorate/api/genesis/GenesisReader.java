@@ -35,6 +35,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.time.Instant;
@@ -125,7 +126,16 @@ final class GenesisReader {
                                 entries,
                                 (path, entry) -> value(path, Ledger.SPECS.get(0), () -> module(path, entry))))
                         .orElse(Ledger.SPECS),
-                Access.valueOf(json.access().toUpperCase(Locale.ROOT)));
+                Access.valueOf(json.access().toUpperCase(Locale.ROOT)),
+                json.storageBudget()
+                        .map(budget -> new StorageBudget(
+                                budget.bytes(),
+                                duration(
+                                        "storageBudget.period",
+                                        budget.period(),
+                                        StorageBudget.MIN_PERIOD,
+                                        StorageBudget.MAX_PERIOD)))
+                        .orElse(StorageBudget.defaultFor(json.development())));
         if (genesis.access() == Access.OPEN && !genesis.development()) {
             problems.add("access: only a development chain may be open");
         }

@@ -19,10 +19,10 @@ public final class ParameterText {
     public static Map<String, String> of(Parameters parameters) {
         Map<String, String> values = new LinkedHashMap<>();
         parameters.getAllFields().forEach((field, value) -> {
-            long number = Integer.toUnsignedLong((Integer) value);
+            long number = value instanceof Integer small ? Integer.toUnsignedLong(small) : (Long) value;
             values.put(
                     name(field),
-                    isDuration(field) ? Durations.format(Duration.ofMillis(number)) : Long.toString(number));
+                    isDuration(field) ? Durations.format(Duration.ofMillis(number)) : Long.toUnsignedString(number));
         });
         return values;
     }
@@ -51,11 +51,14 @@ public final class ParameterText {
         return parameters.build();
     }
 
-    private static int number(FieldDescriptor field, String text) {
+    private static Object number(FieldDescriptor field, String text) {
         if (!isDuration(field) && !text.matches("[0-9]{1,18}")) {
             throw new IllegalArgumentException("is not a whole number");
         }
         long number = isDuration(field) ? Durations.parse(text).toMillis() : Long.parseLong(text);
+        if (field.getJavaType() == FieldDescriptor.JavaType.LONG) {
+            return number;
+        }
         if (number > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("is too large");
         }

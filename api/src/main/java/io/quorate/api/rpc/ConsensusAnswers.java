@@ -248,6 +248,9 @@ public final class ConsensusAnswers {
             @Doc("validators that send this node an excessive number of signatures")
             List<FloodingValidator> flooding,
 
+            @Doc("members that have less than 1% of a storage balance left")
+            List<SpentBudget> spentBudgets,
+
             @Doc("offset of the local clock from those of most validators; positive if ahead")
             long clockAheadMillis,
 
@@ -269,6 +272,17 @@ public final class ConsensusAnswers {
     public record MemberFault(
             @Doc("what the chain says") String problem,
             @Doc("what to do") String remedy) {}
+
+    public record SpentBudget(
+            @Doc("the member's name") String member,
+
+            @Doc("whether this is the balance for its owner's requests")
+            boolean governance,
+
+            @Doc("in bytes; at 0 or below the transactions that it pays for are refused")
+            long balance,
+
+            @Doc("the full balance") long budget) {}
 
     public record DiskProblem(
             @Doc("description of the problem") String problem,

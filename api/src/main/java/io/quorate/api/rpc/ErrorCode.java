@@ -15,7 +15,9 @@ public enum ErrorCode {
     /** The transaction is final but failed: {@code data} has the ledger's {@code code}, {@code txId} and {@code height}. */
     TRANSACTION_FAILED(-32000, "the transaction is final but failed; data.code is the failure code, data.txId its id"),
     /** The mempool refused the transaction: {@code data} has {@code code} and {@code txId}. */
-    TRANSACTION_REFUSED(-32001, "the mempool rejected the transaction; data.code is the reason"),
+    TRANSACTION_REFUSED(
+            -32001,
+            "the mempool rejected the transaction; data.code is the reason, and data.retryAfterMillis the time until it ends, if that is known"),
     /**
      * The transaction was not final within the timeout, but may still become final. {@code data.txId} is its id. If the node
      * signed it, {@code data.expiryMillis} is the block time until which it can become final.

@@ -96,6 +96,11 @@ public final class GovernanceAnswers {
             @Doc("maximum number of a block's operations") int maxBlockOperations,
             @Doc("in basis points of the stake") int equivocationPenalty,
             @Doc("in basis points of the stake") int invalidProposalPenalty,
+
+            @Doc("what each member may make the nodes store in a period; 10^15 means no limit")
+            long storageBudgetBytes,
+
+            @Doc("that period") int storageBudgetPeriodMillis,
             @Doc("the modules") List<ModuleLine> modules) {}
 
     public record ModuleLine(

@@ -37,7 +37,20 @@ public final class MemberAnswers {
             @Doc("the power that its approval has now") VotingPower power,
 
             @Doc("the status of its validator, if it has stake or ever had")
-            Optional<String> validator) {}
+            Optional<String> validator,
+
+            @Doc("what it may still make the nodes store; absent if the chain has no limit")
+            Optional<Storage> storage) {}
+
+    public record Storage(
+            @Doc("its general balance in bytes; at 0 or below its transactions are refused")
+            long balance,
+
+            @Doc("the full balance, and its refill in one period")
+            long budget,
+
+            @Doc("the same for its owner's requests") long governanceBalance,
+            @Doc("the full balance for governance") long governanceBudget) {}
 
     public record MemberDetails(
             @Doc("the chain that its owner signs for") ChainId chainId,

@@ -17,6 +17,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.types.StorageBudget;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,6 +138,9 @@ public record Configuration(Genesis genesis, ReadableState state) {
                 .setMaxBlockOperations(parameters.limits().operations())
                 .setEquivocationPenalty(parameters.equivocationPenalty())
                 .setInvalidProposalPenalty(parameters.invalidProposalPenalty())
+                .setStorageBudgetBytes(parameters.storageBudget().bytes())
+                .setStorageBudgetPeriodMillis(
+                        Math.toIntExact(parameters.storageBudget().period().toMillis()))
                 .build();
     }
 
@@ -153,7 +157,8 @@ public record Configuration(Genesis genesis, ReadableState state) {
                 Duration.ofMillis(all.getEpochDurationMillis()),
                 new BlockLimits(all.getMaxBlockBytes(), all.getMaxBlockTransactions(), all.getMaxBlockOperations()),
                 all.getEquivocationPenalty(),
-                all.getInvalidProposalPenalty());
+                all.getInvalidProposalPenalty(),
+                new StorageBudget(all.getStorageBudgetBytes(), Duration.ofMillis(all.getStorageBudgetPeriodMillis())));
     }
 
     /** Replaces or adds a module. The digest identifies the resulting list on every fork. */

@@ -9,6 +9,7 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.proto.MembersProto;
@@ -25,6 +26,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The chain's module "governance": its schema, its calls, and its upkeep when an epoch ends. Stateless. */
@@ -97,6 +99,22 @@ public final class Governance {
             }
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         };
+    }
+
+    /** The owner request in an encoded operation; empty if it holds none that is well formed. It may not be authentic. */
+    public static Optional<GovernanceProto.OwnerRequest> ownerRequest(byte[] operation) {
+        if (!Operation.isFor(MODULE, operation)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Encoding.decodeStrictly(
+                            GovernanceProto.Call.getDefaultInstance(),
+                            Operation.envelope(operation).getCall()))
+                    .filter(GovernanceProto.Call::hasOwnerRequest)
+                    .map(call -> OwnerRequests.decode(call.getOwnerRequest().getRequest()));
+        } catch (IllegalArgumentException | RejectedException e) {
+            return Optional.empty();
+        }
     }
 
     /** Applies pending parameters and settings, starts an upgrade that is ready, and deletes expired proposals. */

@@ -11,6 +11,7 @@ import io.quorate.chain.proto.MembersProto.Instance;
 import io.quorate.chain.proto.MembersProto.Key;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.proto.MembersProto.StorageBalances;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
@@ -36,6 +37,8 @@ public final class Members {
     /** The active keys, by {@code member/generation/address}. */
     static final Table<Empty> ROSTER = Table.sorted(MODULE, "roster", Empty.getDefaultInstance());
 
+    static final Table<StorageBalances> BALANCES = Table.of(MODULE, "balances", StorageBalances.getDefaultInstance());
+
     public static final ModuleSchema<?, ?, ?, ?> SCHEMA = ModuleSchema.of(
                     MODULE,
                     1,
@@ -43,7 +46,7 @@ public final class Members {
                     MembersProto.Call.getDefaultInstance(),
                     Empty.getDefaultInstance(),
                     Empty.getDefaultInstance())
-            .withTables(MEMBERS, KEYS, INSTANCES, COUNT, ROSTER)
+            .withTables(MEMBERS, KEYS, INSTANCES, COUNT, ROSTER, BALANCES)
             .withFailures(MemberFailures.all().toArray(FailureReason[]::new));
 
     private final TableReader tables;

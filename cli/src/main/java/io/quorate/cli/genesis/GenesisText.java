@@ -10,6 +10,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,8 +71,15 @@ public final class GenesisText {
                         + Durations.format(parameters.blockInterval()) + ", epoch "
                         + Durations.format(parameters.epochDuration()),
                 "blocks      at most " + parameters.limits(),
+                "storage     " + budget(parameters.storageBudget()),
                 "penalties   equivocation " + percent(parameters.equivocationPenalty()) + ", invalid proposal "
                         + percent(parameters.invalidProposalPenalty()) + " of the stake");
+    }
+
+    private static String budget(StorageBudget budget) {
+        return budget.isUnlimited()
+                ? "no limit"
+                : "at most " + budget.bytes() + " bytes in " + Durations.format(budget.period()) + " for each member";
     }
 
     public static String line(Genesis.Restart restart) {

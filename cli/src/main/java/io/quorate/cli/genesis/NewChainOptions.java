@@ -52,6 +52,7 @@ final class NewChainOptions {
                         first.limits(),
                         founders)
                 .withAccess(development ? Access.OPEN : Access.MEMBERS)
+                .withStorageBudget(first.storageBudget())
                 .withModules(modules.specs());
     }
 }

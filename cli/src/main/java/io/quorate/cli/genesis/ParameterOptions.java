@@ -7,6 +7,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.types.StorageBudget;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -53,6 +54,21 @@ public final class ParameterOptions {
                     "Maximum operations per block. Default for a new chain: " + BlockLimits.DEFAULT_OPERATIONS + ".")
     private Optional<Integer> operations = Optional.empty();
 
+    @Option(
+            names = "--storage-budget-bytes",
+            paramLabel = "N",
+            description =
+                    "What each member may make the nodes store in one period. Default for a new chain: 1073741824;"
+                            + " for development " + StorageBudget.MAX_BYTES + ", which means no limit.")
+    private Optional<Long> budgetBytes = Optional.empty();
+
+    @Option(
+            names = "--storage-budget-period",
+            paramLabel = "DURATION",
+            description =
+                    "The time in which a member's balance refills from empty to full. Default for a new chain: 24h.")
+    private Optional<String> budgetPeriod = Optional.empty();
+
     /** The parameters of a new chain. */
     Parameters forNewChain(SignatureScheme votes, boolean development) {
         return applyTo(new Parameters(
@@ -61,7 +77,8 @@ public final class ParameterOptions {
                 development ? Duration.ofSeconds(20) : Duration.ofHours(1),
                 SchemeOption.widened(LIMITS, votes),
                 Staking.DEFAULT.equivocationPenalty(),
-                Staking.DEFAULT.invalidProposalPenalty()));
+                Staking.DEFAULT.invalidProposalPenalty(),
+                StorageBudget.defaultFor(development)));
     }
 
     /** Replaces the parameters that were given. Their ranges are checked with the genesis file. */
@@ -78,7 +95,11 @@ public final class ParameterOptions {
                 duration("--epoch-duration", epoch).orElse(base.epochDuration()),
                 limits,
                 base.equivocationPenalty(),
-                base.invalidProposalPenalty());
+                base.invalidProposalPenalty(),
+                new StorageBudget(
+                        budgetBytes.orElse(base.storageBudget().bytes()),
+                        duration("--storage-budget-period", budgetPeriod)
+                                .orElse(base.storageBudget().period())));
     }
 
     private static Optional<Duration> duration(String option, Optional<String> given) {

@@ -56,6 +56,8 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
                 .setMaxBlockOperations(set.maxBlockOperations())
                 .setEquivocationPenalty(set.equivocationPenalty())
                 .setInvalidProposalPenalty(set.invalidProposalPenalty())
+                .setStorageBudgetBytes(set.storageBudgetBytes())
+                .setStorageBudgetPeriodMillis(set.storageBudgetPeriodMillis())
                 .build()));
         for (ModuleLine module : set.modules()) {
             values.put(

@@ -76,6 +76,11 @@ final class ShowMemberCommand extends ClientCommand<MemberDetails> {
                         .map(status -> status + ", stake " + member.stake() + ", power " + member.power())
                         .orElse("none")));
         terminal.show(line("account", member.account().toHex()));
+        member.storage()
+                .ifPresent(storage -> terminal.show(line(
+                        "storage",
+                        storage.balance() + " of " + storage.budget() + " bytes left; for governance "
+                                + storage.governanceBalance() + " of " + storage.governanceBudget())));
         details.addresses().forEach(address -> terminal.show(line("address", address)));
         details.consensusKey()
                 .ifPresent(key -> terminal.show(line("consensus", key.address().toHex())));

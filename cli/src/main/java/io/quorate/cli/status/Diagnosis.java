@@ -3,6 +3,7 @@ package io.quorate.cli.status;
 import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
+import io.quorate.api.rpc.ConsensusAnswers.SpentBudget;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
@@ -104,6 +105,12 @@ record Diagnosis(Health health, Validators set) {
         if (!is(Progress.DISK_STALLED) && !chainAdvice().equals(NOTHING)) {
             steps.add(chainAdvice());
         }
+        health.spentBudgets().stream()
+                .map(SpentBudget::member)
+                .distinct()
+                .forEach(member -> steps.add("ask member " + member
+                        + " whether it means to write so much: if not, it must revoke the key that does;"
+                        + " if so, propose a higher storage-budget-bytes"));
         health.disk().forEach(problem -> steps.add(problem.remedy()));
         return steps.isEmpty() ? NOTHING : String.join("; ", steps);
     }
@@ -237,6 +244,11 @@ record Diagnosis(Health health, Validators set) {
     List<String> lines() {
         List<String> lines = new ArrayList<>(chainLines());
         health.memberProblem().ifPresent(found -> lines.add("member      " + found.problem()));
+        for (SpentBudget spent : health.spentBudgets()) {
+            lines.add("budget      member " + spent.member() + " has " + (spent.balance() > 0 ? "nearly " : "")
+                    + "used up its storage budget" + (spent.governance() ? " for governance" : "") + ": its balance is "
+                    + spent.balance() + " of " + spent.budget() + " bytes");
+        }
         StatusText.haltLine(health).ifPresent(lines::add);
         health.disk().forEach(problem -> lines.add("disk        " + problem.problem()));
         lines.add("action      " + advice());

@@ -65,6 +65,20 @@ class DiagnosisTest {
     }
 
     @Test
+    void aMemberThatHasUsedUpItsBudgetIsNamed() {
+        health.putArray("spentBudgets")
+                .addObject()
+                .put("member", "bob")
+                .put("balance", -20)
+                .put("budget", 4_096);
+
+        assertThat(diagnosis().lines())
+                .contains("budget      member bob has used up its storage budget: its balance is -20 of 4096 bytes");
+        assertThat(diagnosis().advice()).contains("member bob", "storage-budget-bytes");
+        assertThat(diagnosis().isHealthy()).isTrue();
+    }
+
+    @Test
     void damageIsAFaultThoughBlocksBecomeFinal() {
         assertThat(diagnosis().isHealthy()).isTrue();
         health.put("healthy", false)

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reserves the last part of the disk for members and the operator. Transactions are free and permanent, so a rate limit alone
- * would only delay a full disk. One thread checks; any thread may read.
+ * Reserves the last part of the disk for governance, revocations and evidence. Transactions are permanent, so a budget
+ * alone would only delay a full disk. One thread checks; any thread may read.
  */
 public final class DiskReserve {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
@@ -38,7 +38,7 @@ public final class DiskReserve {
         return new DiskReserve(directory.toFile().getTotalSpace(), directory.toFile()::getUsableSpace, state);
     }
 
-    /** Whether transactions of the public must be rejected. */
+    /** Whether all other transactions must be refused. */
     public boolean isReached() {
         return reached;
     }
@@ -50,12 +50,12 @@ public final class DiskReserve {
         // Free space fluctuates during compaction. The hysteresis prevents flapping.
         if (reached && bytes >= reserve + reserve / 4) {
             reached = false;
-            LOG.info("the disk has {} MB free: this node accepts transactions of the public again", bytes / 1_000_000);
+            LOG.info("the disk has {} MB free: this node admits all transactions again", bytes / 1_000_000);
         } else if (!reached && bytes < reserve) {
             reached = true;
             LOG.warn(
-                    "the disk has {} MB free and this node keeps {} MB in reserve, so it rejects transactions "
-                            + "of the public: enlarge the disk, or use --pruning",
+                    "the disk has {} MB free and this node keeps {} MB in reserve, so it admits no transactions "
+                            + "except for governance, revocations and evidence: enlarge the disk, or use --pruning",
                     bytes / 1_000_000,
                     reserve / 1_000_000);
         }

@@ -225,11 +225,6 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public boolean isDiskLow() {
-        return parts.diskReserve.isReached();
-    }
-
-    @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
         return parts.network.banOf(validator);
     }

@@ -46,9 +46,6 @@ public interface NodeService {
      */
     Signer nodeKey();
 
-    /** Whether the disk is so full that untrusted clients may not submit transactions. */
-    boolean isDiskLow();
-
     /** Final blocks and the state after them; read only. */
     BlockStore blocks();
 

@@ -229,11 +229,6 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public boolean isDiskLow() {
-        return false;
-    }
-
-    @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
         return Optional.empty();
     }

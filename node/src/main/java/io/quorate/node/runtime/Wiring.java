@@ -193,7 +193,7 @@ final class Wiring {
         CertifiedSubjects certified = new CertifiedSubjects(published::position);
         BooleanSupplier isValidator = () -> published.snapshot().self().isPresent();
 
-        TransactionFilter filter = new TransactionFilter(new GuardedApplication(chain), store);
+        TransactionFilter filter = new TransactionFilter(new GuardedApplication(chain), store, diskReserve::isReached);
         this.verifierPool = resources.add(new VerifierPool(
                 new Ingress(
                                 verifier,

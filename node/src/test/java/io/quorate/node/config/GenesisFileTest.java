@@ -16,6 +16,7 @@ import io.quorate.ledger.quorum.QuorumModule;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -84,6 +85,19 @@ class GenesisFileTest {
         assertThat(dev.chain())
                 .isEqualTo(new ChainId(
                         Sha256.hash(("quorate.genesis.v1" + canonical).getBytes(StandardCharsets.US_ASCII))));
+    }
+
+    @Test
+    void onlyADevelopmentChainHasNoStorageBudgetByDefault() {
+        String production = new String(TestFounders.genesis(TestFounders.file("acme")), StandardCharsets.UTF_8);
+        String silent = production.replaceAll("\"storageBudget\" : \\{[^}]*},", "");
+
+        assertThat(parse(LOCAL).storageBudget().isUnlimited()).isTrue();
+        assertThat(silent).isNotEqualTo(production);
+        assertThat(parse(silent)).isEqualTo(parse(production));
+        assertThat(parse(silent).storageBudget()).isEqualTo(new StorageBudget(1L << 30, Duration.ofDays(1)));
+        assertThat(parse(production.replace("1073741824,", "1073741825,")).chain())
+                .isNotEqualTo(parse(production).chain());
     }
 
     @Test

@@ -191,16 +191,4 @@ class AnonymousCallsTest {
                 List.of(put.encode()));
         return draft.signed(signer.sign(draft.signingBytes()));
     }
-
-    @Test
-    void aNearlyFullDiskIsKeptForCallersWithAToken() {
-        RpcConfig open =
-                RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
-        try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
-            rpc.node.fillDisk();
-
-            assertThat(taken(rpc, 1, i -> "10.0.0.1")).isZero();
-            assertThat(isTakenWithToken(rpc)).isTrue();
-        }
-    }
 }

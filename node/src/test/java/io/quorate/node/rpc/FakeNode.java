@@ -65,6 +65,7 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
+import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -118,11 +119,12 @@ public final class FakeNode implements NodeService, BlockStore {
     private final List<List<Transaction>> batches = new ArrayList<>();
     private final List<Runnable> listeners = new ArrayList<>();
     private final List<String> operatorCalls = new ArrayList<>();
-    private volatile boolean diskLow;
     private volatile Runnable onRead = () -> {};
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
     private long oldest;
+    private StorageBudget budget = StorageBudget.UNLIMITED;
+    private Signer nodeKey = DevelopmentKeys.BOB.node().signer();
     private boolean damaged;
     private Optional<Height> synced = Optional.empty();
     private NodeSigning signing = NodeSigning.SIGNING;
@@ -160,7 +162,14 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public Signer nodeKey() {
-        return DevelopmentKeys.BOB.node().signer();
+        return nodeKey;
+    }
+
+    /** Gives the chain a budget, and the node a key of member bob, which then pays for its transactions. */
+    FakeNode withBudget(StorageBudget limit) {
+        budget = limit;
+        nodeKey = DevelopmentKeys.BOB.account().signer();
+        return this;
     }
 
     @Override
@@ -287,7 +296,7 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public Genesis genesis() {
-        return served.map(ServedChain::genesis).orElseGet(FakeNode::ownGenesis);
+        return served.map(ServedChain::genesis).orElseGet(() -> ownGenesis().withStorageBudget(budget));
     }
 
     private static Genesis ownGenesis() {
@@ -583,16 +592,6 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public ValidatorNames names() {
         return new ValidatorNames(genesis(), epoch -> epoch(epoch).map(EpochStart::set), () -> blocks().state());
-    }
-
-    /** Lets the disk be nearly full from now on. */
-    public void fillDisk() {
-        diskLow = true;
-    }
-
-    @Override
-    public boolean isDiskLow() {
-        return diskLow;
     }
 
     @Override

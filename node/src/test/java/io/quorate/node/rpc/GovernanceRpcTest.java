@@ -157,7 +157,9 @@ class GovernanceRpcTest {
         assertThat(rpc.error("member.submit", "['ff','00','00']").get("code").intValue())
                 .isEqualTo(-32602);
         String late = owners.request("alice", ALICE, 1, approve);
-        rpc.node.pass(Duration.ofMinutes(61));
+        rpc.node.pass(Duration.ofMinutes(60).minusSeconds(5));
+        assertThat(refusal(late)).as("it could expire on its way").isEqualTo("REQUEST_EXPIRED");
+        rpc.node.pass(Duration.ofMinutes(1));
         assertThat(refusal(late)).isEqualTo("REQUEST_EXPIRED");
 
         assertThat(rpc.node.submitted()).isEmpty();

@@ -80,6 +80,11 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
+    public Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
+        return guarded(() -> application.refuseOverBudget(state, time, transaction));
+    }
+
+    @Override
     public Share share(ReadableState state, Transaction transaction) {
         return application.share(state, transaction);
     }

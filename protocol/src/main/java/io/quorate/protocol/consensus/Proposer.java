@@ -154,7 +154,10 @@ final class Proposer {
         BlockBudget.StopReason end = execution.results().size() < chosen.size()
                 ? BlockBudget.StopReason.APPLICATION
                 : choice.full() ? BlockBudget.StopReason.BUDGET : BlockBudget.StopReason.NONE_PENDING;
-        chosen = chosen.subList(0, execution.results().size());
+        chosen = execution.included(chosen);
+        if (chosen.isEmpty() && !urgent) {
+            return new Plan.Idle();
+        }
         Block block = Block.of(header(epoch, parent, context, chosen, execution), chosen);
         tree.addExecuted(block, execution);
         budget.proposed(epoch.round(), now, end);

@@ -4,16 +4,29 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides which transactions are not worth a signature check. It is safe on any thread that may read the store.
  *
  * @param store the finalized chain
+ * @param diskLow whether the node has reached its disk reserve
  */
-public record TransactionFilter(Application application, BlockStore store) {
+public record TransactionFilter(Application application, BlockStore store, BooleanSupplier diskLow) {
+    private static final Refusal DISK_FULL = new Refusal(
+            RefusalCode.DISK_FULL.name(),
+            "this node's disk is nearly full, so it admits only owner requests, declarations of readiness, revocations"
+                    + " and evidence: use another node, and notify the operator");
+
+    /** A filter for a node whose disk never fills. */
+    public TransactionFilter(Application application, BlockStore store) {
+        this(application, store, () -> false);
+    }
+
     /** Whether a transaction is in a finalized block. False if that block is pruned or unreadable. */
     public boolean isFinalized(TransactionId id) {
         return BlockStore.ifReadable(() -> store.locate(id)).isPresent();
@@ -29,7 +42,16 @@ public record TransactionFilter(Application application, BlockStore store) {
         return store.head()
                 .map(head -> head.block().header())
                 .filter(head -> head.chain().equals(transaction.chain()))
-                .flatMap(head -> application.refuse(store.state(), BlockTime.max(head.time(), now), transaction));
+                .flatMap(head -> application
+                        .refuse(store.state(), BlockTime.max(head.time(), now), transaction)
+                        .or(() -> refuseAtDiskReserve(transaction)));
+    }
+
+    private Optional<Refusal> refuseAtDiskReserve(Transaction transaction) {
+        return diskLow.getAsBoolean()
+                        && !application.share(store.state(), transaction).lane()
+                ? Optional.of(DISK_FULL)
+                : Optional.empty();
     }
 
     /** Whether {@link #refuse} gives no reason. */

@@ -11,6 +11,8 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -33,8 +35,9 @@ public interface Application {
     Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions);
 
     /**
-     * Like {@link #execute}, for a leader. If the work would exceed the limit, the result is that of a block with only the
-     * first transactions, at least one. The number of results says how many.
+     * Like {@link #execute}, for a leader. The result is that of a valid block with some of the transactions, in their
+     * order; the results name them. The block ends where the work would exceed the limit, but not before its first
+     * transaction. It omits transactions whose execution shows that a used-up balance would have to pay for them.
      */
     default Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         return execute(parent, context, transactions);
@@ -42,17 +45,19 @@ public interface Application {
 
     /**
      * Whether a block of the given time on this state must not hold a transaction; returns the reason. This is so if
-     * the transaction has expired, expires too far in the future, was executed already, or {@link #refuseSender} refuses it. {@code execute} returns
+     * the transaction has expired, expires too far in the future, was executed already, {@link #refuseSender} refuses
+     * it, or it is outside the {@linkplain Share#lane lane} and its member's balance is used up. {@code execute} returns
      * {@link Outcome.Invalid} exactly if this refuses one of the transactions, an id occurs twice, more than {@link
-     * #MAX_ACCUSATIONS} transactions hold evidence, or the work exceeds the application's limit. A node that cannot read its
-     * transaction index may refuse more here, but not in {@code execute}.
+     * #MAX_ACCUSATIONS} transactions hold evidence, the work exceeds the application's limit, or a used-up balance would
+     * have to pay for a transaction of a lane. A node that cannot read its transaction index may refuse more here, but
+     * not in {@code execute}.
      */
     Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction);
 
     /**
      * Whether a replica should neither forward nor propose a transaction; returns the reason: it must not be published
-     * yet, or is certain to fail. This is not a rule for blocks, which may still hold it. Once a transaction may be
-     * forwarded, it always may.
+     * yet, is certain to fail, or takes a lane and {@link #refuseOverBudget} refuses it. This is not a rule for blocks, which may still
+     * hold it. Once a transaction may be published, it always may.
      *
      * @param last the last final state
      * @param time the time of the last final block
@@ -74,6 +79,15 @@ public interface Application {
      * valid signature, and is as thread-safe as the state.
      */
     default Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
+        return Optional.empty();
+    }
+
+    /**
+     * Whether the balance that would pay for a transaction is used up at a time; returns the reason. See ledger.md, Storage
+     * budget. It is cheap unless the transaction takes a lane and a balance is used up: then it executes the transaction
+     * on trial.
+     */
+    default Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
         return Optional.empty();
     }
 
@@ -140,8 +154,16 @@ public interface Application {
         public static final Share GUEST = new Share("", false);
     }
 
-    /** Why a transaction is refused: a stable code, and a message for people. */
-    record Refusal(String code, String message) {}
+    /**
+     * Why a transaction is refused: a stable code, and a message for people.
+     *
+     * @param retryAfter after how long the reason ends by itself, if that is known
+     */
+    record Refusal(String code, String message, Optional<Duration> retryAfter) {
+        public Refusal(String code, String message) {
+            this(code, message, Optional.empty());
+        }
+    }
 
     /** The outcome of execution. */
     sealed interface Outcome {
@@ -170,6 +192,18 @@ public interface Application {
         public Execution {
             results = List.copyOf(results);
             events = List.copyOf(events);
+        }
+
+        /** Those of the transactions given to {@link #propose} that the block holds. */
+        public List<Transaction> included(List<Transaction> offered) {
+            List<Transaction> included = new ArrayList<>(results.size());
+            for (Transaction transaction : offered) {
+                if (included.size() < results.size()
+                        && results.get(included.size()).transaction().equals(transaction.id())) {
+                    included.add(transaction);
+                }
+            }
+            return included;
         }
 
         /** Estimated memory that the result takes until the block is final, in bytes. It differs between nodes: no rule may depend on it. */

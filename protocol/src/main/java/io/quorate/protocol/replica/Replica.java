@@ -683,7 +683,7 @@ public final class Replica implements Ingress.Knowledge {
             catchUp.onTick(head().height(), set());
         }
         pool.expire(time());
-        pool.dropRevoked();
+        pool.dropRefused(time());
         if (effects.rules().isSupported() && evidenceGossip.onTick(state, now)) {
             notifyPending();
         }

@@ -22,6 +22,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -40,6 +41,9 @@ import java.util.stream.Stream;
 final class TransactionPool {
     /** A transaction that is pending for this many views is sent to each new leader again. */
     private static final long STALE_VIEWS = 3;
+
+    /** A pending transaction stays if its member's balance refills within this time. */
+    private static final Duration MAX_WAIT_FOR_BALANCE = Duration.ofSeconds(2);
 
     private static final int MAX_STALE_COUNT = 100;
 
@@ -338,11 +342,16 @@ final class TransactionPool {
     }
 
     /**
-     * Removes the transactions of keys that were revoked since. No leader would propose them, but they would be forwarded
-     * and start the timers of each view until they expire.
+     * Removes the transactions of keys that were revoked since, and of members that have used up their storage budget.
+     * No leader would propose them, but they would be forwarded and start the timers of each view until they expire.
      */
-    void dropRevoked() {
-        mempool.dropRefused(this::isSenderRefused);
+    void dropRefused(BlockTime now) {
+        BlockTime soon = now.plus(MAX_WAIT_FOR_BALANCE);
+        mempool.dropRefused(transaction -> isSenderRefused(transaction)
+                || replicaPorts
+                        .application()
+                        .refuseOverBudget(replicaPorts.store().state(), soon, transaction)
+                        .isPresent());
     }
 
     /** Whether the sender has no right to send this transaction, as of the last final block. */

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param restart the chain whose state this one begins with, if any
  * @param modules the modules that the chain runs, in the order of their upkeep
  * @param access who may connect and write
+ * @param storageBudget how much each member may make the nodes store
  */
 public record Genesis(
         ChainId chain,
@@ -39,7 +40,8 @@ public record Genesis(
         Staking staking,
         Optional<Restart> restart,
         List<ModuleSpec> modules,
-        Access access) {
+        Access access,
+        StorageBudget storageBudget) {
     /**
      * A founding member with its validator.
      *
@@ -71,7 +73,7 @@ public record Genesis(
         modules = List.copyOf(modules);
     }
 
-    /** A new open chain with {@link Staking#DEFAULT} and without modules. */
+    /** A new open chain with {@link Staking#DEFAULT}, the default storage budget, and without modules. */
     public Genesis(
             ChainId chain,
             String name,
@@ -97,7 +99,8 @@ public record Genesis(
                 Staking.DEFAULT,
                 Optional.empty(),
                 List.of(),
-                Access.OPEN);
+                Access.OPEN,
+                StorageBudget.defaultFor(development));
     }
 
     public Genesis withChain(ChainId id) {
@@ -115,7 +118,8 @@ public record Genesis(
                 staking,
                 restart,
                 modules,
-                access);
+                access,
+                storageBudget);
     }
 
     /** The same with other rules of stake. It keeps the chain id. */
@@ -134,7 +138,8 @@ public record Genesis(
                 other,
                 restart,
                 modules,
-                access);
+                access,
+                storageBudget);
     }
 
     /** The same with other modules. It keeps the chain id. */
@@ -153,7 +158,8 @@ public record Genesis(
                 staking,
                 restart,
                 others,
-                access);
+                access,
+                storageBudget);
     }
 
     /** The same with another kind of access. It keeps the chain id. */
@@ -172,6 +178,27 @@ public record Genesis(
                 staking,
                 restart,
                 modules,
+                other,
+                storageBudget);
+    }
+
+    /** The same with another storage budget. It keeps the chain id. */
+    public Genesis withStorageBudget(StorageBudget other) {
+        return new Genesis(
+                chain,
+                name,
+                development,
+                time,
+                scheme,
+                delta,
+                blockInterval,
+                epochDuration,
+                limits,
+                members,
+                staking,
+                restart,
+                modules,
+                access,
                 other);
     }
 
@@ -183,7 +210,8 @@ public record Genesis(
                 epochDuration,
                 limits,
                 staking.equivocationPenalty(),
-                staking.invalidProposalPenalty());
+                staking.invalidProposalPenalty(),
+                storageBudget);
     }
 
     /**
@@ -212,7 +240,8 @@ public record Genesis(
                         List.of()),
                 Optional.of(origin),
                 modules,
-                access);
+                access,
+                first.storageBudget());
     }
 
     /** The validator set of the first epoch, in which every member's leader weight is its stake. */

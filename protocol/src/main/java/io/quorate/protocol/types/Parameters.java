@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param epochDuration length of the epoch, in block time
  * @param limits maximum size of a block
  * @param equivocationPenalty in basis points, as in {@link Staking}; likewise {@code invalidProposalPenalty}
+ * @param storageBudget how much each member may make the nodes store
  */
 public record Parameters(
         Duration delta,
@@ -18,7 +19,8 @@ public record Parameters(
         Duration epochDuration,
         BlockLimits limits,
         int equivocationPenalty,
-        int invalidProposalPenalty) {
+        int invalidProposalPenalty,
+        StorageBudget storageBudget) {
     public static final Duration MIN_DELTA = Duration.ofMillis(10);
     public static final Duration MAX_DELTA = Duration.ofSeconds(10);
     public static final Duration MIN_BLOCK_INTERVAL = Duration.ofMillis(10);
@@ -46,7 +48,14 @@ public record Parameters(
                 .or(() -> check(
                         "maxBlockOperations", limits.operations(), Transaction.MAX_OPERATIONS, MAX_LIMITS.operations()))
                 .or(() -> check("equivocationPenalty", equivocationPenalty, 0, Staking.WHOLE))
-                .or(() -> check("invalidProposalPenalty", invalidProposalPenalty, 0, Staking.WHOLE));
+                .or(() -> check("invalidProposalPenalty", invalidProposalPenalty, 0, Staking.WHOLE))
+                .or(() -> check(
+                        "storageBudgetBytes", storageBudget.bytes(), StorageBudget.MIN_BYTES, StorageBudget.MAX_BYTES))
+                .or(() -> check(
+                        "storageBudgetPeriod",
+                        storageBudget.period(),
+                        StorageBudget.MIN_PERIOD,
+                        StorageBudget.MAX_PERIOD));
     }
 
     private static Optional<OutOfRange> check(String name, Duration value, Duration min, Duration max) {

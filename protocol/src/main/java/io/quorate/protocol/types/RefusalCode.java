@@ -8,6 +8,10 @@ public enum RefusalCode {
     TOO_LONG("it exceeds the size limit; split it"),
     MEMPOOL_FULL("the mempool is full, or its backlog exceeds two seconds of throughput; retry in a few seconds"),
     SENDER_SHARE("the sender has too many pending transactions; wait until some are final"),
+    BUDGET_EXHAUSTED(
+            "the member has used up its storage budget; every node refuses it until data.retryAfterMillis have passed"),
+    DISK_FULL(
+            "the node's disk is nearly full, so it admits only governance, revocations and evidence; use another node"),
     OVERLOADED("the node is overloaded; retry shortly"),
     LEFT_BEHIND("the node cannot catch up; use another node"),
     UPGRADE_REQUIRED("the node lacks an upgrade; use another node"),

@@ -24,6 +24,7 @@ import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -99,7 +100,8 @@ class EpochRulesTest {
                 Duration.ofSeconds(30),
                 new BlockLimits(1 << 20, transactions),
                 0,
-                0);
+                0,
+                StorageBudget.UNLIMITED);
     }
 
     private Solo inSecondEpoch(int self, Application application, boolean restarted) {

@@ -8,6 +8,8 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.mempool.TransactionFilter;
+import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Access;
@@ -37,6 +39,9 @@ class SenderRightsTest {
     private final int follower = (leader + 1) % 4;
     private final Map<PublicKey, String> members =
             new TreeMap<>(Map.of(ACME.publicKey(), "acme", BOLT.publicKey(), "bolt"));
+    /** The members whose balance is used up, until when. */
+    private final Map<String, BlockTime> usedUp = new TreeMap<>();
+
     private int salt;
 
     private final class MembersOnly extends LogApplication {
@@ -49,7 +54,17 @@ class SenderRightsTest {
 
         @Override
         public Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction) {
-            return refuseSender(parent, transaction).or(() -> super.refuse(parent, time, transaction));
+            return refuseSender(parent, transaction)
+                    .or(() -> refuseOverBudget(parent, time, transaction))
+                    .or(() -> super.refuse(parent, time, transaction));
+        }
+
+        @Override
+        public Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
+            return Optional.ofNullable(members.get(transaction.sender()))
+                    .map(usedUp::get)
+                    .filter(until -> until.isAfter(time))
+                    .map(until -> new Refusal("BUDGET_EXHAUSTED", "used up"));
         }
 
         @Override
@@ -145,6 +160,41 @@ class SenderRightsTest {
 
         assertThat(proposed(solo)).containsExactly(own);
         assertThat(solo.fire(Timer.Tick.class).replica().pending()).containsExactly(own);
+    }
+
+    @Test
+    void aTransactionWhoseBalanceRunsOutIsNotProposedAndStaysOnlyForAShortWait() {
+        Solo solo = replica(chain.leader(2)).start();
+        Transaction soon = signedBy(BOLT);
+        solo.from(leader, gossip(signedBy(ACME), soon));
+
+        usedUp.put("acme", solo.replica().time().plus(Duration.ofSeconds(30)));
+        usedUp.put("bolt", solo.replica().time().plus(Duration.ofSeconds(1)));
+        nullifyFirstView(solo);
+
+        assertThat(proposed(solo)).isEmpty();
+        assertThat(solo.fire(Timer.Tick.class).replica().pending()).containsExactly(soon);
+    }
+
+    @Test
+    void atItsDiskReserveANodeAdmitsOnlyWhatTakesALane() {
+        Solo solo = replica(follower).start();
+        TransactionFilter filter = new TransactionFilter(solo.application, solo.store, () -> true);
+        Evidence evidence = Evidence.of(
+                        chain.vote(leader, Solo.nullifies(1)),
+                        chain.vote(leader, Solo.finalizes(1, 0, chain.block(chain.root, 1, 1_000))))
+                .orElseThrow();
+        Transaction accusation = new Transaction.Draft(
+                        chain.genesis.chain(),
+                        ACME.publicKey(),
+                        new Transaction.Salt(0, salt++),
+                        new BlockTime(60_000),
+                        List.of(solo.application.accusation(evidence)))
+                .signed(Signature.of(new byte[64]));
+
+        assertThat(filter.refuse(signedBy(ACME), BlockTime.EPOCH).map(Refusal::code))
+                .contains("DISK_FULL");
+        assertThat(filter.refuse(accusation, BlockTime.EPOCH)).isEmpty();
     }
 
     @Test

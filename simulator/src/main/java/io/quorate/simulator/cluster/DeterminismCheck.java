@@ -64,7 +64,7 @@ final class DeterminismCheck extends SharedGenesis {
                     block.time(),
                     block.proposer(),
                     block.lastOfEpoch(),
-                    List.copyOf(transactions.subList(0, execution.results().size())));
+                    execution.included(transactions));
             Optional.ofNullable(first.putIfAbsent(inputs, execution))
                     .ifPresent(earlier -> compare(block.height(), earlier, execution));
             if (first.size() > MAX_EXECUTIONS) {

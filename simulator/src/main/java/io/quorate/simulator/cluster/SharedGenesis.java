@@ -73,6 +73,11 @@ public class SharedGenesis implements Application {
     }
 
     @Override
+    public Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
+        return application.refuseOverBudget(state, time, transaction);
+    }
+
+    @Override
     public Share share(ReadableState state, Transaction transaction) {
         return application.share(state, transaction);
     }

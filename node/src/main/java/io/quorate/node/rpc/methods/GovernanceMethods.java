@@ -187,6 +187,8 @@ record GovernanceMethods(NodeService node, StateReads reads) {
                 all.getMaxBlockOperations(),
                 all.getEquivocationPenalty(),
                 all.getInvalidProposalPenalty(),
+                all.getStorageBudgetBytes(),
+                all.getStorageBudgetPeriodMillis(),
                 modules);
     }
 

@@ -8,8 +8,11 @@ import io.quorate.api.rpc.MemberAnswers.KeyLine;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
 import io.quorate.api.rpc.MemberAnswers.MemberLine;
 import io.quorate.api.rpc.MemberAnswers.MemberList;
+import io.quorate.api.rpc.MemberAnswers.Storage;
 import io.quorate.api.text.Quoted;
+import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Payer;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.staking.MemberStake;
@@ -36,10 +39,11 @@ record MemberMethods(NodeService node, StateReads reads) {
     CompletableFuture<RpcAnswer<MemberList>> list(ReadOptions options, Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {
             ValidatorSet set = reads.setAfter(asOf);
+            Balances balances = node.chain().balances(state);
             return new MemberList(
                     new Members(state)
                             .all().stream()
-                                    .map(member -> line(state, set, member))
+                                    .map(member -> line(state, set, member, storage(balances, member, asOf)))
                                     .toList(),
                     asOf);
         });
@@ -102,7 +106,7 @@ record MemberMethods(NodeService node, StateReads reads) {
                                 .toList();
         return new MemberDetails(
                 node.genesis().chain(),
-                line(state, reads.setAfter(asOf), member),
+                line(state, reads.setAfter(asOf), member, storage(node.chain().balances(state), member, asOf)),
                 consensus.map(ValidatorAccount.Keys::current),
                 consensus.flatMap(ValidatorAccount.Keys::next),
                 member.getAddressesList(),
@@ -123,7 +127,7 @@ record MemberMethods(NodeService node, StateReads reads) {
                 key.key().getPrefixesList());
     }
 
-    private static MemberLine line(ReadableState state, ValidatorSet set, Member member) {
+    private static MemberLine line(ReadableState state, ValidatorSet set, Member member, Optional<Storage> storage) {
         Optional<ValidatorAccount> account = MemberStake.account(state, member);
         return new MemberLine(
                 member.getName(),
@@ -133,6 +137,20 @@ record MemberMethods(NodeService node, StateReads reads) {
                 member.getSequence() + 1,
                 account.map(ValidatorAccount::stake).orElse(new VotingPower(0)),
                 new VotingPower(MemberStake.power(state, set, member)),
-                account.map(found -> found.status().label()));
+                account.map(found -> found.status().label()),
+                storage);
+    }
+
+    private static Optional<Storage> storage(Balances balances, Member member, AsOf asOf) {
+        if (balances.budget().isUnlimited()) {
+            return Optional.empty();
+        }
+        Payer general = Payer.general(member.getName());
+        Payer governance = Payer.governance(member.getName());
+        return Optional.of(new Storage(
+                balances.at(general, asOf.timeMillis()),
+                general.capacity(balances.budget()),
+                balances.at(governance, asOf.timeMillis()),
+                governance.capacity(balances.budget())));
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.MemberAnswers.Executed;
+import io.quorate.chain.governance.GovernanceFailures;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.Members;
@@ -26,6 +27,7 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +41,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class OwnerRequestMethods {
     /** Above the longest proposal, and short enough for a transaction with the longest key and signature. */
     private static final int MAX_REQUEST_BYTES = Proposals.MAX_BYTES + 1024;
+
+    /** A request that expires on its way fails at the expense of this node's member, and its owner pays nothing. */
+    private static final Duration MIN_LIFETIME = Duration.ofSeconds(10);
 
     private final NodeService node;
     private final SignedCalls calls;
@@ -67,7 +72,7 @@ final class OwnerRequestMethods {
                 .setSignature(ByteString.copyFrom(signature.toBytes()))
                 .build();
         OwnerRequest decoded = Arguments.valid("request", () -> OwnerRequests.decode(signed.getRequest()));
-        check(signed);
+        check(signed, decoded);
         String member = decoded.getMember();
         if (!pending.add(member)) {
             throw RpcError.of(
@@ -82,7 +87,7 @@ final class OwnerRequestMethods {
                 .whenComplete((answer, failure) -> pending.remove(member));
     }
 
-    private void check(SignedOwnerRequest signed) throws RpcException {
+    private void check(SignedOwnerRequest signed, OwnerRequest request) throws RpcException {
         ReadableState state = node.blocks().state();
         Sender carrier = new Members(state).sender(node.nodeKey().publicKey());
         boolean isGuest = carrier instanceof Sender.Guest && node.genesis().access() == Access.OPEN;
@@ -99,6 +104,13 @@ final class OwnerRequestMethods {
         if (refusal.isPresent()) {
             throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, refusal.get().message())
                     .with("code", refusal.get().code())
+                    .asException();
+        }
+        if (request.getExpiry() < nextBlock.plus(MIN_LIFETIME).millis()) {
+            throw RpcError.of(
+                            ErrorCode.TRANSACTION_REFUSED,
+                            "the request expires within " + MIN_LIFETIME.toSeconds() + " s: sign it again")
+                    .with("code", GovernanceFailures.REQUEST_EXPIRED.code())
                     .asException();
         }
     }

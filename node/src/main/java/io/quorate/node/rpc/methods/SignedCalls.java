@@ -12,6 +12,7 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -33,7 +34,8 @@ public final class SignedCalls {
     public static final String OPEN_CIRCUIT = "circuit breaker open: recent calls were not finalized. Retry in 30 s";
 
     /** Refusals caused by the client. All others count as failures of the node. */
-    private static final Set<String> CLIENT_FAULTS = Set.of(Chain.ALREADY_KNOWN, Admission.Refused.SENDER_SHARE);
+    private static final Set<String> CLIENT_FAULTS =
+            Set.of(Chain.ALREADY_KNOWN, Admission.Refused.SENDER_SHARE, RefusalCode.BUDGET_EXHAUSTED.name());
 
     private final NodeService node;
     private final TransactionSubmitter submitter;

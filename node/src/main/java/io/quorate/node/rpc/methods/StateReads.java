@@ -267,7 +267,8 @@ public final class StateReads {
                     "this node serves no linearizable reads, as its node key is not an active key of a member ("
                             + refusal.code() + "): use a member's node, or add the key with quorate member add-key");
         }
-        return stale("the empty transaction of the linearizable read was refused (" + refusal.code() + ")");
+        return TransactionMethods.withRetry(
+                refusal, stale("the empty transaction of the linearizable read was refused (" + refusal.code() + ")"));
     }
 
     static RpcError stale(String reason) {

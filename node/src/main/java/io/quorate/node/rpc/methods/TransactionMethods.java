@@ -176,9 +176,18 @@ final class TransactionMethods {
 
     /** The error for a transaction that the mempool refused. */
     static RpcError refused(Refusal why, TransactionId id) {
-        return RpcError.of(ErrorCode.TRANSACTION_REFUSED, why.message())
-                .with("code", why.code())
-                .with("txId", id.toString());
+        return withRetry(
+                why,
+                RpcError.of(ErrorCode.TRANSACTION_REFUSED, why.message())
+                        .with("code", why.code())
+                        .with("txId", id.toString()));
+    }
+
+    /** Adds to an error when the refusal that caused it ends, if that is known. */
+    static RpcError withRetry(Refusal why, RpcError error) {
+        return why.retryAfter()
+                .map(wait -> error.with("retryAfterMillis", wait.toMillis()))
+                .orElse(error);
     }
 
     /** The error for a transaction that was not final in time. */

@@ -1,6 +1,9 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.members.Balances;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Payer;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.limits.Capacity;
 import io.quorate.node.limits.Lease;
@@ -19,6 +22,7 @@ import io.quorate.node.runtime.core.TransactionPrice;
 import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -86,15 +90,15 @@ final class TransactionSubmitter {
                 node.genesis().chain(),
                 signer.publicKey(),
                 new Transaction.Salt(random.nextLong(), random.nextLong()),
-                expiry(),
+                now().plus(TIME_TO_LIVE),
                 operations);
         return draft.signed(signer.sign(draft.signingBytes()));
     }
 
-    /** Counts from the later of this clock and the newest block's time, since block times never decrease. */
-    private BlockTime expiry() {
+    /** The later of this clock and the newest block's time, since block times never decrease. */
+    private BlockTime now() {
         BlockTime now = new BlockTime(Math.max(0, clock.millis()));
-        return BlockTime.max(now, node.consensus().head().time()).plus(TIME_TO_LIVE);
+        return BlockTime.max(now, node.consensus().head().time());
     }
 
     /** Waits for a transaction signed by the node, and adds it to a batch that the caller submits. */
@@ -118,6 +122,9 @@ final class TransactionSubmitter {
 
     /** Submits a new transaction without operations, within the same limits as one that the caller has signed. */
     CompletableFuture<Completion> writeEmpty(Caller caller, Duration timeout) throws RpcException {
+        if (!payer(caller).isReserved()) {
+            requireHalfOfBudget();
+        }
         Transaction empty = sign(node.nodeKey(), List.of());
         admit(caller, empty);
         TransactionBatch batch = new TransactionBatch();
@@ -128,21 +135,35 @@ final class TransactionSubmitter {
 
     /** @throws RpcException if the caller may not add this transaction to the chain now */
     void admit(Caller caller, Transaction transaction) throws RpcException {
-        // A linearizable read writes too. With a token that may only read, it has no more than the public.
-        ResourceScope payer = caller.rights().has(Scope.SUBMIT)
-                ? caller.from()
-                : ResourceScope.publicHost(Origin.named(caller.from().toString()));
-        if (node.isDiskLow() && !payer.isReserved()) {
-            throw RpcError.of(
-                            ErrorCode.OVERLOADED,
-                            "this node's disk is nearly full, so it rejects transactions without a token"
-                                    + " that may submit: use another node, and notify the operator")
-                    .asException();
-        }
-        if (!transactionBytes.tryCharge(payer, TransactionPrice.of(transaction))) {
+        if (!transactionBytes.tryCharge(payer(caller), TransactionPrice.of(transaction))) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
                             "rate limit exceeded for transactions without a token that may submit: retry in a few seconds")
+                    .asException();
+        }
+    }
+
+    /** A linearizable read writes too. With a token that may only read, it has no more than the public. */
+    private static ResourceScope payer(Caller caller) {
+        return caller.rights().has(Scope.SUBMIT)
+                ? caller.from()
+                : ResourceScope.publicHost(Origin.named(caller.from().toString()));
+    }
+
+    /** This node's member pays for the empty transaction, and the public must not be able to stop that member's writes. */
+    private void requireHalfOfBudget() throws RpcException {
+        ReadableState state = node.blocks().state();
+        Optional<Payer> member = new Members(state)
+                .sender(node.nodeKey().publicKey())
+                .active()
+                .map(key -> Payer.general(key.member().getName()));
+        Balances balances = node.chain().balances(state);
+        if (member.isPresent()
+                && balances.at(member.get(), now()) < balances.budget().bytes() / 2) {
+            throw RpcError.of(
+                            ErrorCode.OVERLOADED,
+                            "this node's member has spent half of its storage budget, so a linearizable read needs a token"
+                                    + " that may submit: use another node, or another consistency")
                     .asException();
         }
     }

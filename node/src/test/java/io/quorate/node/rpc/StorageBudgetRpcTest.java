@@ -1,0 +1,99 @@
+package io.quorate.node.rpc;
+
+import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.StringValue;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.module.Operation;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.StorageBudget;
+import io.quorate.protocol.types.Transaction;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What callers and operators see of the storage budget. The node belongs to member bob. */
+class StorageBudgetRpcTest {
+    private static final StorageBudget BUDGET = new StorageBudget(100_000, Duration.ofDays(1));
+    private static final String LINEARIZABLE = "{'consistency':'linearizable'}";
+
+    @TempDir
+    Path directory;
+
+    private long salt;
+
+    private RpcHarness start(RpcConfig config) {
+        return new RpcHarness(directory, config, new FakeNode().withBudget(BUDGET)).withLedger();
+    }
+
+    /** A transaction of bob that fails, and spends a little more than 60,000 bytes. */
+    private Transaction junk(RpcHarness rpc) {
+        Transaction.Draft draft = new Transaction.Draft(
+                FakeNode.CHAIN,
+                BOB.account().publicKey(),
+                new Transaction.Salt(0, salt++),
+                new BlockTime(rpc.node.clock().millis() + 600_000),
+                List.of(Operation.of("none", StringValue.of("x".repeat(60_000))).encode()));
+        return draft.signed(BOB.account().signer().sign(draft.signingBytes()));
+    }
+
+    private void spend(RpcHarness rpc) {
+        assertThat(rpc.node.submit(junk(rpc)).join()).isEmpty();
+    }
+
+    @Test
+    void aRefusalSaysWhenToRetry() {
+        try (RpcHarness rpc = start(RpcHarness.defaults())) {
+            spend(rpc);
+            spend(rpc);
+
+            JsonNode write = rpc.error(
+                    "tx.submit", "['" + HexFormat.of().formatHex(junk(rpc).bytes()) + "']");
+            JsonNode read = rpc.error("member.list", LINEARIZABLE);
+
+            assertThat(write.at("/data/code").textValue()).isEqualTo("BUDGET_EXHAUSTED");
+            assertThat(read.get("code").intValue()).isEqualTo(ErrorCode.STALE.number());
+            assertThat(read.at("/data/retryAfterMillis").longValue()).isPositive();
+            assertThat(Duration.ofMillis(write.at("/data/retryAfterMillis").longValue()))
+                    .as("the time in which an overshoot of about 23,000 bytes is repaid")
+                    .isBetween(Duration.ofHours(5), Duration.ofHours(6));
+        }
+    }
+
+    @Test
+    void operatorsSeeBalancesAndWhoHasUsedUpOne() {
+        try (RpcHarness rpc = start(RpcHarness.defaults())) {
+            spend(rpc);
+            assertThat(rpc.result("member.get", "['bob']")
+                            .at("/member/storage/balance")
+                            .longValue())
+                    .isBetween(38_000L, 40_000L);
+            assertThat(rpc.result("consensus.health", "[]").get("spentBudgets")).isEmpty();
+
+            spend(rpc);
+
+            assertThat(rpc.result("consensus.health", "[]").get("spentBudgets").findValuesAsText("member"))
+                    .containsExactly("bob");
+        }
+    }
+
+    @Test
+    void linearizableReadsOfThePublicLeaveHalfOfTheBudgetOfTheNodesMember() {
+        try (RpcHarness rpc = start(
+                RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic()))) {
+            assertThat(rpc.result("member.list", LINEARIZABLE)
+                            .at("/members/1/storage/balance")
+                            .longValue())
+                    .isLessThan(BUDGET.bytes());
+            spend(rpc);
+
+            assertThat(rpc.error("member.list", LINEARIZABLE).get("message").textValue())
+                    .contains("half of its storage budget");
+        }
+    }
+}

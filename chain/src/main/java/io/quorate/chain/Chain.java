@@ -405,6 +405,14 @@ public final class Chain implements Application {
         return SenderRights.share(new Members(state).sender(transaction.sender()), transaction);
     }
 
+    @Override
+    public List<String> modulesCalledBy(Transaction transaction) {
+        return transaction.operations().stream()
+                .map(operation -> Operation.envelope(operation).getModule())
+                .distinct()
+                .toList();
+    }
+
     /** It has expired, expires too late, or has an operation that fails its check. */
     @Override
     public boolean isFutile(Transaction transaction, BlockTime now) {

@@ -251,6 +251,9 @@ public final class ConsensusAnswers {
             @Doc("members that have less than 1% of a storage balance left")
             List<SpentBudget> spentBudgets,
 
+            @Doc("members and guests whose transactions this validator delays, since its blocks with them are rejected")
+            List<IsolatedSubmitter> isolated,
+
             @Doc("offset of the local clock from those of most validators; positive if ahead")
             long clockAheadMillis,
 
@@ -283,6 +286,12 @@ public final class ConsensusAnswers {
             long balance,
 
             @Doc("the full balance") long budget) {}
+
+    public record IsolatedSubmitter(
+            @Doc("\"member NAME\" or \"guest ADDRESS\"") String submitter,
+
+            @Doc("the modules that its rejected transactions call")
+            List<String> modules) {}
 
     public record DiskProblem(
             @Doc("description of the problem") String problem,

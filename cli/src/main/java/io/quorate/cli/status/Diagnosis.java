@@ -7,6 +7,7 @@ import io.quorate.api.rpc.ConsensusAnswers.SpentBudget;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
+import io.quorate.node.health.IsolationText;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
@@ -111,6 +112,7 @@ record Diagnosis(Health health, Validators set) {
                 .forEach(member -> steps.add("ask member " + member
                         + " whether it means to write so much: if not, it must revoke the key that does;"
                         + " if so, propose a higher storage-budget-bytes"));
+        health.isolated().forEach(one -> steps.add(IsolationText.remedy(one.submitter(), one.modules())));
         health.disk().forEach(problem -> steps.add(problem.remedy()));
         return steps.isEmpty() ? NOTHING : String.join("; ", steps);
     }
@@ -249,6 +251,8 @@ record Diagnosis(Health health, Validators set) {
                     + "used up its storage budget" + (spent.governance() ? " for governance" : "") + ": its balance is "
                     + spent.balance() + " of " + spent.budget() + " bytes");
         }
+        health.isolated()
+                .forEach(one -> lines.add("isolated    " + IsolationText.problem(one.submitter(), one.modules())));
         StatusText.haltLine(health).ifPresent(lines::add);
         health.disk().forEach(problem -> lines.add("disk        " + problem.problem()));
         lines.add("action      " + advice());

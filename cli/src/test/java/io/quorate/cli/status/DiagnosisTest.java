@@ -79,6 +79,21 @@ class DiagnosisTest {
     }
 
     @Test
+    void anIsolatedMemberIsNamedWithItsModule() {
+        health.putArray("isolated")
+                .addObject()
+                .put("submitter", "member acme")
+                .putArray("modules")
+                .add("dice");
+
+        assertThat(diagnosis().lines())
+                .contains(
+                        "isolated    this validator delays the transactions of member acme: the other validators"
+                                + " repeatedly rejected blocks with its calls of module dice, but accepted blocks without them");
+        assertThat(diagnosis().advice()).startsWith("ask member acme to stop its calls of module dice");
+    }
+
+    @Test
     void damageIsAFaultThoughBlocksBecomeFinal() {
         assertThat(diagnosis().isHealthy()).isTrue();
         health.put("healthy", false)

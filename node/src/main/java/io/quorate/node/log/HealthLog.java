@@ -1,10 +1,13 @@
 package io.quorate.node.log;
 
+import io.quorate.node.health.IsolationText;
 import io.quorate.node.health.MemberProblem;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.ValidatorHealth;
+import io.quorate.protocol.mempool.Isolation.Isolated;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +24,10 @@ public final class HealthLog {
     private static final Logger NODE = LoggerFactory.getLogger("quorate.node");
     private static final long STALL_REPEAT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long SKEW_REPEAT_NANOS = Duration.ofHours(1).toNanos();
+    private static final long ISOLATION_REPEAT_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final LongSupplier nanos;
+    private final Map<String, Long> isolationLoggedNanos = new TreeMap<>();
     private final Map<String, Long> skewLoggedNanos = new TreeMap<>();
     private long stallLoggedNanos;
     private NodeSigning signing = NodeSigning.NO_VALIDATOR;
@@ -51,6 +56,7 @@ public final class HealthLog {
                     loggedProblem = Optional.of(found);
                     NODE.warn("{}; {}", found.problem(), found.remedy());
                 });
+        logIsolated(health.replica().isolated(), now);
         skewLoggedNanos.values().removeIf(at -> now - at >= SKEW_REPEAT_NANOS);
         health.clockSkew().ifPresent(skew -> logSkew("this machine's clock", skew, now));
         Set<String> before = flooding;
@@ -66,6 +72,20 @@ public final class HealthLog {
                             rate);
                 }
             });
+        }
+    }
+
+    private void logIsolated(List<Isolated> isolated, long now) {
+        isolationLoggedNanos.values().removeIf(at -> now - at >= ISOLATION_REPEAT_NANOS);
+        for (Isolated one : isolated) {
+            String submitter = one.submitter().label();
+            if (isolationLoggedNanos.putIfAbsent(submitter, now) == null) {
+                CONSENSUS.warn(
+                        "{}{}{}",
+                        IsolationText.problem(submitter, one.modules()),
+                        NodeHealth.ADVICE,
+                        IsolationText.remedy(submitter, one.modules()));
+            }
         }
     }
 

@@ -18,6 +18,7 @@ import io.quorate.protocol.types.Vote;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,8 +30,12 @@ import org.slf4j.LoggerFactory;
 public final class LogObserver implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.consensus");
     private static final long LINE_INTERVAL_NANOS = 100_000_000;
+    private static final long INVALID_INTERVAL_NANOS = 60_000_000_000L;
 
     private final ValidatorNames names;
+    /** When an invalid proposal of each leader last caused a warning. Further ones within a minute are debug lines. */
+    private final Map<ValidatorIndex, Long> invalidWarnedNanos = new TreeMap<>();
+
     private long lastNanos = System.nanoTime() - LINE_INTERVAL_NANOS;
     private long blocks;
     private long transactions;
@@ -80,11 +85,16 @@ public final class LogObserver implements Observer {
 
     @Override
     public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
-        LOG.warn(
-                "view {}: the proposal of {} is invalid and was nullified: {}",
-                round,
-                names.of(round.epoch(), leader),
-                reason);
+        // Views fail at the speed of the network while validators disagree about a result.
+        long now = System.nanoTime();
+        Long warned = invalidWarnedNanos.get(leader);
+        String line = "view {}: the proposal of {} is invalid and was nullified: {}";
+        if (warned == null || now - warned >= INVALID_INTERVAL_NANOS) {
+            invalidWarnedNanos.put(leader, now);
+            LOG.warn(line, round, names.of(round.epoch(), leader), reason);
+        } else {
+            LOG.debug(line, round, names.of(round.epoch(), leader), reason);
+        }
     }
 
     @Override

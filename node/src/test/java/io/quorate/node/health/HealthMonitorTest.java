@@ -6,6 +6,8 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.mempool.Backlog;
+import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.Submitter;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.VotingKeys;
@@ -70,6 +72,16 @@ class HealthMonitorTest {
 
     private static ReplicaSnapshot at(
             long height, Waiting waiting, Optional<Long> syncTarget, List<ViewHoldings> views, EpochRules rules) {
+        return at(height, waiting, syncTarget, views, rules, List.of());
+    }
+
+    private static ReplicaSnapshot at(
+            long height,
+            Waiting waiting,
+            Optional<Long> syncTarget,
+            List<ViewHoldings> views,
+            EpochRules rules,
+            List<Isolated> isolated) {
         BlockHeader head = new BlockHeader(
                 BlockHeader.VERSION,
                 GENESIS.chain(),
@@ -101,6 +113,7 @@ class HealthMonitorTest {
                 0,
                 0,
                 Backlog.EMPTY,
+                isolated,
                 List.of(),
                 waiting,
                 SigningState.SIGNING,
@@ -438,5 +451,20 @@ class HealthMonitorTest {
         assertThat(node.monitor.isOutdated(snapshot.head())).isTrue();
         assertThat(node.monitor.isOutdated(at(6, VOTES, Optional.empty()).head()))
                 .isFalse();
+    }
+
+    @Test
+    void anIsolatedMemberIsLoggedOnceWithItsModule() {
+        HealthFixture validator = new HealthFixture(VotingKeys.of(), Duration.ofSeconds(1), () -> 0, () -> 0);
+        List<Isolated> isolated = List.of(new Isolated(new Submitter.Member("acme"), List.of("dice")));
+        ReplicaSnapshot replica =
+                at(6, new Waiting.Start(), Optional.empty(), List.of(), EpochRules.of(GENESIS), isolated);
+
+        try (LogCapture captured = new LogCapture("quorate.consensus")) {
+            validator.check(replica, List.of());
+            validator.check(replica, List.of());
+
+            assertThat(captured.lines()).singleElement().asString().contains("member acme", "module dice");
+        }
     }
 }

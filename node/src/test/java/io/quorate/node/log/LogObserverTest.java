@@ -83,6 +83,14 @@ class LogObserverTest {
     }
 
     @Test
+    void repeatedInvalidProposalsCauseOneWarningForEachLeader() {
+        for (int view = 1; view <= 1_000; view++) {
+            observer.invalid(Round.of(1, view), new ValidatorIndex(view % 4), EmptyBlocks.at(7), "another root");
+        }
+        assertThat(log.lines()).hasSize(4);
+    }
+
+    @Test
     void ordinaryEventsCauseNoWarning() {
         finalized(
                 event(EpochEnd.EPOCH_ENDED, Map.of("epoch", "1", "joined", "1", "left", "0")),

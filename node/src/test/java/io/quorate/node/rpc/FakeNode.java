@@ -32,6 +32,7 @@ import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.mempool.Backlog;
+import io.quorate.protocol.mempool.Isolation.Isolated;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
@@ -133,6 +134,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private Map<PublicKey, Duration> clocks = Map.of();
     private Duration ownClock = Duration.ZERO;
     private Optional<Long> syncTarget = Optional.empty();
+    List<Isolated> isolated = List.of();
     private Optional<Long> credibleTarget = Optional.empty();
     private Behaviour behaviour = transaction -> new Fate.Silence();
     private Optional<ServedChain> served = Optional.empty();
@@ -359,6 +361,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 3,
                 300,
                 Backlog.EMPTY,
+                isolated,
                 List.of(EVIDENCE),
                 new Waiting.Votes(
                         VoteKind.NOTARIZE, List.of(new ValidatorIndex(0)), new VotingPower(1), new VotingPower(2)),

@@ -19,6 +19,8 @@ import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.Submitter;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
@@ -511,6 +513,14 @@ class RpcMethodsTest {
         assertThat(unhealthy.get("healthy").booleanValue()).isFalse();
         assertThat(unhealthy.get("reason").textValue()).isEqualTo("no block finalized for 30 s");
         assertThat(unhealthy.get("waitingFor").textValue()).isEqualTo("notarize votes of alice (1 of 2 power)");
+    }
+
+    @Test
+    void healthNamesIsolatedMembersAndTheirModules() {
+        rpc.node.isolated = List.of(new Isolated(new Submitter.Member("acme"), List.of("dice")));
+
+        assertThat(rpc.result("consensus.health", "[]").get("isolated"))
+                .hasToString("[{\"submitter\":\"member acme\",\"modules\":[\"dice\"]}]");
     }
 
     /** Bob is connected. Another validator is not, so its silence says nothing more. */

@@ -641,7 +641,7 @@ public final class Consensus {
             tree.keep(certificate.subject().block(), view, Reason.CERTIFIED);
         }
         activity.recordActivity(certificate.signers(), epoch.current());
-        proposer.certified(certificate, now);
+        proposer.certified(certificate, state, now);
         dirty = true;
         if (started) {
             effects.storeCertificate(certificate);

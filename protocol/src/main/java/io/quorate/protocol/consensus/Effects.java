@@ -6,6 +6,7 @@ import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
@@ -94,6 +95,12 @@ public interface Effects {
 
     /** Called when a proposal is invalid, so that the view will be nullified. */
     void invalid(Proposal proposal, String reason);
+
+    /** Called when a block that this replica built, with these transactions, was notarized. */
+    void proposalAccepted(Round round, List<Transaction> transactions);
+
+    /** Called when such a block was nullified, and more than a third of the power nullified without voting for it. */
+    void proposalRejected(Round round, List<Transaction> transactions, BlockTime now);
 
     /**
      * Called when this replica leads a round but could not execute its own block, which is a bug. The culprit must be

@@ -90,6 +90,11 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
+    public List<String> modulesCalledBy(Transaction transaction) {
+        return application.modulesCalledBy(transaction);
+    }
+
+    @Override
     public Optional<Parameters> parameters(ReadableState state) {
         return application.parameters(state);
     }

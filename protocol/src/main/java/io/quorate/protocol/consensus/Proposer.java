@@ -13,10 +13,12 @@ import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteKind;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +32,10 @@ final class Proposer {
     private final Application application;
     private final Effects effects;
     private BlockBudget budget;
+    /** The last block that this replica built, until its view has a certificate. */
+    private Optional<Built> awaited = Optional.empty();
+
+    private record Built(Round round, List<Transaction> transactions) {}
 
     Proposer(ConsensusConfig config, BlockTree tree, Application application, Effects effects, Parameters parameters) {
         this.config = config;
@@ -46,9 +52,20 @@ final class Proposer {
         }
     }
 
-    /** Called for each certificate, to measure how quickly this replica's own blocks are notarized. */
-    void certified(Certificate certificate, BlockTime now) {
+    /** Called for each certificate, with the state of its view, to learn what became of this replica's own blocks. */
+    void certified(Certificate certificate, ViewState state, BlockTime now) {
         budget.certified(certificate, now);
+        if (awaited.isEmpty() || !awaited.get().round().equals(certificate.round())) {
+            return;
+        }
+        List<Transaction> transactions = awaited.get().transactions();
+        awaited = Optional.empty();
+        // consensus.md, Isolation. Without the own vote, the signer has not answered, and nobody has seen the block.
+        if (certificate.kind() != VoteKind.NULLIFY) {
+            effects.proposalAccepted(certificate.round(), transactions);
+        } else if (state.own().containsKey(VoteKind.NOTARIZE) && state.isRejected()) {
+            effects.proposalRejected(certificate.round(), transactions, now);
+        }
     }
 
     /** What a leader can do in its view. */
@@ -161,6 +178,7 @@ final class Proposer {
         Block block = Block.of(header(epoch, parent, context, chosen, execution), chosen);
         tree.addExecuted(block, execution);
         budget.proposed(epoch.round(), now, end);
+        awaited = Optional.of(new Built(epoch.round(), block.transactions()));
         return new Plan.Propose(block, parentView);
     }
 

@@ -5,6 +5,7 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
@@ -13,6 +14,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VotingPower;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -28,6 +30,7 @@ import java.util.function.Supplier;
 /** The state of one view: its votes, certificates, proposal, timeouts, and evidence against its leader. */
 final class ViewState {
     private final View view;
+    private final ValidatorSet set;
     private final VoteTally tally;
     private final Map<VoteKind, Vote> own = new EnumMap<>(VoteKind.class);
     private final Map<VoteKind, Certificate> certificates = new EnumMap<>(VoteKind.class);
@@ -46,6 +49,7 @@ final class ViewState {
 
     ViewState(View view, ValidatorSet set) {
         this.view = view;
+        this.set = set;
         this.tally = new VoteTally(set);
     }
 
@@ -118,6 +122,23 @@ final class ViewState {
 
     boolean isNullified() {
         return certificates.containsKey(VoteKind.NULLIFY);
+    }
+
+    /**
+     * Whether so many validators nullified without a notarize vote that the others are no quorum. They hold more than a
+     * third of the power, so an honest one is among them, and it found the proposal invalid or did not get it in time.
+     */
+    boolean isRejected() {
+        Signers nullifiers = tally.voters(VoteKind.NULLIFY);
+        Certificate nullification = certificates.get(VoteKind.NULLIFY);
+        if (nullification != null) {
+            nullifiers = nullifiers.with(nullification.signers());
+        }
+        if (nullifiers.count() == 0) {
+            return false;
+        }
+        VotingPower against = set.powerOf(nullifiers.without(tally.voters(VoteKind.NOTARIZE)));
+        return !new VotingPower(set.total().units() - against.units()).isQuorumOf(set.total());
     }
 
     /** The notarization, or else the finalization, if one is held. */

@@ -55,6 +55,7 @@ final class Voter {
         return state.timedOut()
                 || (state.leaderTimedOut() && !state.proposalSeen())
                 || state.invalid()
+                || (state.sent(VoteKind.NOTARIZE) && state.isRejected())
                 || state.tally().voteOf(leader, Subject.nullify(epoch.round())).isPresent()
                 || (!state.proposalSeen() && activity.isSilent(leader, state.view()))
                 || (!state.sent(VoteKind.NOTARIZE)

@@ -277,6 +277,15 @@ public final class Mempool {
         return Optional.ofNullable(entries.get(id)).map(Entry::verified);
     }
 
+    Optional<Entry> entry(TransactionId id) {
+        return Optional.ofNullable(entries.get(id));
+    }
+
+    /** All pending transactions, oldest first. The caller must not change the collection. */
+    Collection<Entry> entries() {
+        return entries.values();
+    }
+
     /** Removes final transactions; ids that are not pending are ignored. */
     public void remove(Collection<TransactionId> ids) {
         ids.forEach(this::remove);

@@ -96,6 +96,11 @@ public interface Application {
         return Share.GUEST;
     }
 
+    /** The names of the modules that an admitted transaction calls, for messages to the operator. */
+    default List<String> modulesCalledBy(Transaction transaction) {
+        return List.of();
+    }
+
     /** The parameters for the epoch of the block that follows this state; empty for those of genesis. */
     default Optional<Parameters> parameters(ReadableState state) {
         return Optional.empty();

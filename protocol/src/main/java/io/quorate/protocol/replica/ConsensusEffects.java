@@ -21,6 +21,7 @@ import io.quorate.protocol.safety.SafetyRules;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
@@ -451,6 +452,16 @@ final class ConsensusEffects implements Effects {
     @Override
     public void invalid(Proposal proposal, String reason) {
         observer.invalid(proposal.round(), proposal.vote().validator(), proposal.block(), reason);
+    }
+
+    @Override
+    public void proposalAccepted(Round round, List<Transaction> transactions) {
+        pool.isolation().accepted(round, transactions);
+    }
+
+    @Override
+    public void proposalRejected(Round round, List<Transaction> transactions, BlockTime now) {
+        pool.isolation().rejected(round, transactions, now);
     }
 
     @Override

@@ -804,6 +804,7 @@ public final class Replica implements Ingress.Knowledge {
                 pool.count(),
                 pool.bytes(),
                 pool.backlog(),
+                pool.isolation().isolated(),
                 evidenceGossip.pooled(),
                 state.waitingFor(),
                 keyGuard.state(),

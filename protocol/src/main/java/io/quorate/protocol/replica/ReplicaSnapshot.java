@@ -1,6 +1,7 @@
 package io.quorate.protocol.replica;
 
 import io.quorate.protocol.mempool.Backlog;
+import io.quorate.protocol.mempool.Isolation.Isolated;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.types.BlockHeader;
@@ -32,6 +33,7 @@ import java.util.Optional;
  * @param pendingTransactions number of transactions in the mempool
  * @param pendingBytes size of these transactions, in bytes
  * @param backlog the pending transactions by source
+ * @param isolated those whose transactions it leaves out of its proposals
  * @param evidence evidence that is not on chain yet, oldest first
  * @param waitingFor what the current view waits for
  * @param signing whether the replica signs votes, and if not, why
@@ -54,6 +56,7 @@ public record ReplicaSnapshot(
         int pendingTransactions,
         long pendingBytes,
         Backlog backlog,
+        List<Isolated> isolated,
         List<Evidence> evidence,
         Waiting waitingFor,
         SigningState signing,
@@ -64,6 +67,7 @@ public record ReplicaSnapshot(
         Optional<Height> haltHeight) {
     public ReplicaSnapshot {
         views = List.copyOf(views);
+        isolated = List.copyOf(isolated);
         evidence = List.copyOf(evidence);
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.mempool.Backlog;
+import io.quorate.protocol.mempool.Isolation;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.port.Application;
@@ -56,6 +57,7 @@ final class TransactionPool {
     private final Network network;
     private final Peers peers;
     private final Mempool mempool;
+    private final Isolation isolation;
     /** This replica's own transactions with evidence; bounded by the evidence pool and their lifetime. */
     private final Map<TransactionId, Transaction> own = new LinkedHashMap<>();
 
@@ -84,6 +86,11 @@ final class TransactionPool {
         this.network = network;
         this.peers = peers;
         this.mempool = new Mempool(config, new IsAccusation(replicaPorts.application()));
+        Application application = replicaPorts.application();
+        this.isolation = new Isolation(
+                mempool,
+                transaction -> application.share(replicaPorts.store().state(), transaction),
+                application::modulesCalledBy);
     }
 
     /** Adds a transaction of a client or a peer; returns the reason if it is refused. A pending one is not an error. */
@@ -146,6 +153,7 @@ final class TransactionPool {
             }
         }
         inFlight.get().forEach(block -> block.transactions().forEach(each -> waiting.remove(each.id())));
+        waiting.removeIf(isolation::isIsolated);
         return !waiting.isEmpty();
     }
 
@@ -253,10 +261,10 @@ final class TransactionPool {
     boolean enter(Round round, ValidatorIndex leader, ValidatorSet set, List<Block> inFlight) {
         // consensus.md, Mempool: passed again to each new leader
         viewsEntered++;
-        long waiting = mempool.count();
+        long waiting = isolation.countNotIsolated();
         for (Block block : inFlight) {
             for (Transaction transaction : block.transactions()) {
-                waiting -= mempool.contains(transaction.id()) ? 1 : 0;
+                waiting -= mempool.contains(transaction.id()) && !isolation.isIsolated(transaction.id()) ? 1 : 0;
             }
         }
         if (waiting <= 0) {
@@ -301,11 +309,11 @@ final class TransactionPool {
         return signer.key().filter(set.get(validator).key()::equals).isPresent();
     }
 
-    /** All pending transactions in the order in which blocks take them; this replica's own evidence comes first. */
+    /** The transactions for the next proposal, in the order in which it takes them; this replica's own evidence comes first. */
     Iterable<Transaction> pending() {
         return () -> Stream.concat(
                         own.values().stream(),
-                        mempool.inFairOrder(transaction -> own.containsKey(transaction.id()))
+                        mempool.inFairOrder(isolation.leftOut().or(transaction -> own.containsKey(transaction.id())))
                                 .map(Verified::value))
                 .iterator();
     }
@@ -316,6 +324,7 @@ final class TransactionPool {
                 block.transactions().stream().map(Transaction::id).toList();
         mempool.remove(ids);
         ids.forEach(own::remove);
+        isolation.finalized(ids);
         // Expired transactions must not cause further blocks.
         expire(block.header().time());
     }
@@ -333,6 +342,7 @@ final class TransactionPool {
 
     void expire(BlockTime time) {
         mempool.dropExpired(time);
+        isolation.expire(time);
         banned.values().removeIf(time::isAfter);
         own.values().removeIf(transaction -> time.isAfter(transaction.expiry()));
     }
@@ -360,6 +370,10 @@ final class TransactionPool {
                 .application()
                 .refuseSender(replicaPorts.store().state(), transaction)
                 .isPresent();
+    }
+
+    Isolation isolation() {
+        return isolation;
     }
 
     Backlog backlog() {

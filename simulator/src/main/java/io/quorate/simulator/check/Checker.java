@@ -60,6 +60,8 @@ public final class Checker {
      */
     private boolean agreementLost;
 
+    private boolean resultsDiffer;
+
     /** What the checker knows of one node. */
     private static final class NodeRecord {
         private final LatestVotes signed = new LatestVotes();
@@ -242,9 +244,14 @@ public final class Checker {
                         && round.view().number() <= to);
     }
 
+    /** From now on a proposal of an honest leader may be found invalid, since a module is not deterministic. */
+    public void expectDifferentResults() {
+        resultsDiffer = true;
+    }
+
     /** A node found the proposal of a round's leader invalid. This may happen before any node entered the round. */
     public void invalid(int node, Round round, Block block, String reason) {
-        if (agreementLost) {
+        if (agreementLost || resultsDiffer) {
             return;
         }
         proposalCheck.invalid(

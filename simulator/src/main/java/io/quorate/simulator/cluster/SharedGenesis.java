@@ -83,6 +83,11 @@ public class SharedGenesis implements Application {
     }
 
     @Override
+    public List<String> modulesCalledBy(Transaction transaction) {
+        return application.modulesCalledBy(transaction);
+    }
+
+    @Override
     public Optional<Parameters> parameters(ReadableState state) {
         return application.parameters(state);
     }

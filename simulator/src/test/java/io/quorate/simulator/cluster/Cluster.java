@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.module.ModuleSetup;
@@ -14,6 +16,7 @@ import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.scheme.SimulatedScheme;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +41,8 @@ final class Cluster implements RunObserver {
     final List<Integer> halted = new ArrayList<>();
     /** The nodes that hold evidence against a validator. */
     final Set<Integer> accusers = new TreeSet<>();
+    /** The node at which the last message arrived. */
+    int lastReceiver;
 
     /** A healthy cluster with delays of 1 to 5 ms and epochs of 20 s. */
     Cluster(long seed, long... powers) {
@@ -49,7 +54,20 @@ final class Cluster implements RunObserver {
     }
 
     Cluster(Scenario scenario, UnaryOperator<Application> application) {
-        this.world = new World(scenario, List.of(this), application, Optional.empty(), ModuleSetup.BUILT_IN);
+        this(scenario, application, ModuleSetup.BUILT_IN);
+    }
+
+    private Cluster(Scenario scenario, UnaryOperator<Application> application, ModuleSetup modules) {
+        this.world = new World(scenario, List.of(this), application, Optional.empty(), modules);
+    }
+
+    /** A cluster that goes on when its modules give different results, as real nodes do. */
+    static Cluster withoutDeterminismCheck(Scenario scenario, ModuleSetup modules) {
+        Genesis genesis = new Cluster(scenario, checked -> checked, modules).world.genesis();
+        SimulatedScheme scheme = new SimulatedScheme(scenario.seed());
+        Cluster cluster = new Cluster(scenario, checked -> modules.chain(genesis, scheme, scheme), modules);
+        cluster.world.checker().expectDifferentResults();
+        return cluster;
     }
 
     static Scenario scenario(long seed, String delays, double loss, long epochMillis, long... powers) {
@@ -62,6 +80,11 @@ final class Cluster implements RunObserver {
                 new ChainSettings(250, 1_000, epochMillis),
                 new ClientLoad(false, 0),
                 0);
+    }
+
+    @Override
+    public void delivered(long now, int from, int to, Message message) {
+        lastReceiver = to;
     }
 
     @Override

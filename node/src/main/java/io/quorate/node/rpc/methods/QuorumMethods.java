@@ -6,6 +6,7 @@ import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.DiskProblem;
 import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.IsolatedSubmitter;
 import io.quorate.api.rpc.ConsensusAnswers.MemberFault;
 import io.quorate.api.rpc.ConsensusAnswers.Quorums;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
@@ -142,6 +143,9 @@ final class QuorumMethods {
                 silent,
                 flooding,
                 BlockStore.ifReadable(() -> Optional.of(spentBudgets(snapshot))).orElse(List.of()),
+                snapshot.isolated().stream()
+                        .map(one -> new IsolatedSubmitter(one.submitter().label(), one.modules()))
+                        .toList(),
                 health.clockOffset().toMillis(),
                 skewed,
                 health.disk().problems().stream()

@@ -1,0 +1,29 @@
+package io.quorate.node.health;
+
+import java.util.List;
+
+/** Explains in the log and in {@code quorate diagnose} why a validator delays somebody's transactions. */
+public final class IsolationText {
+    private IsolationText() {}
+
+    /** What the validator observed. The submitter is {@code member NAME} or {@code guest ADDRESS}. */
+    public static String problem(String submitter, List<String> modules) {
+        return "this validator delays the transactions of " + submitter
+                + ": the other validators repeatedly rejected blocks with its " + calls(modules)
+                + ", but accepted blocks without them";
+    }
+
+    /** What the operator can do. */
+    public static String remedy(String submitter, List<String> modules) {
+        return "ask " + submitter + " to stop its " + calls(modules)
+                + ", and check that they give the same result on every node and take less than Delta (see"
+                + " docs/build/modules.md)";
+    }
+
+    private static String calls(List<String> modules) {
+        if (modules.isEmpty()) {
+            return "transactions";
+        }
+        return (modules.size() == 1 ? "calls of module " : "calls of the modules ") + String.join(", ", modules);
+    }
+}

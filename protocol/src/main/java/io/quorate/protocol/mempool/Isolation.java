@@ -1,0 +1,334 @@
+package io.quorate.protocol.mempool;
+
+import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps transactions on whose result the validators disagree from blocking all others. See consensus.md, Isolation.
+ *
+ * <p>A nullify vote gives no reason, so a leader has to find such transactions by experiment. All submitters in a
+ * rejected proposal become <em>suspects</em>. Later proposals take only a sample of the suspects, which shrinks until a
+ * proposal is accepted. A repeated suspect then gets a <em>trial</em>, which is a proposal without other submitters. It
+ * is <em>isolated</em> after two rejected trials.
+ *
+ * <p>This class only chooses what this replica proposes. It removes no transaction, and never delays one in a member's
+ * lane. Not thread-safe.
+ */
+public final class Isolation {
+    /** The time after which an isolated submitter gets its next trial. */
+    public static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+
+    /** The interval at which a suspect is forgotten unless it has pending transactions. */
+    static final Duration EXPIRY = Duration.ofMinutes(1);
+
+    /** Maximum number of remembered transactions. Beyond it, the suspects that were rejected longest ago are forgotten. */
+    static final int MAX_TRANSACTIONS = 65_536;
+
+    /** Maximum length of {@link #isolated()}. */
+    private static final int MAX_REPORTED = 32;
+
+    private static final int REJECTIONS_BEFORE_TRIAL = 2;
+    private static final int TRIALS_BEFORE_ISOLATION = 2;
+    private static final int MAX_HALVINGS = 16;
+
+    private final Mempool mempool;
+    private final Function<Transaction, Share> shares;
+    private final Function<Transaction, List<String>> modules;
+
+    /** The suspects, in the order of their last rejection. */
+    private final Map<Submitter, Suspect> suspects = new LinkedHashMap<>();
+
+    /** A proposal takes each suspect with the probability {@code 2^-halvings}. */
+    private int halvings;
+
+    /** Whether the next proposal may be a trial. The last one then was accepted, so the network itself works. */
+    private boolean mayTry;
+
+    /** Derived from the round of the last proposal, so that each proposal of each leader takes another sample. */
+    private long seed;
+
+    private long suspectsCreated;
+
+    /**
+     * A submitter whose transactions this replica leaves out of its proposals, except for trials.
+     *
+     * @param modules the modules that its last rejected trial called, in alphabetical order
+     */
+    public record Isolated(Submitter submitter, List<String> modules) {
+        /** Copies the list. */
+        public Isolated {
+            modules = List.copyOf(modules);
+        }
+    }
+
+    private static final class Suspect {
+        private final long number;
+        /** Its transactions of the last rejected proposal that are not final. */
+        private final Set<TransactionId> unresolved = new LinkedHashSet<>();
+
+        private List<String> modules = List.of();
+        private int rejections;
+        private int rejectedTrials;
+        private BlockTime checkedAt = BlockTime.EPOCH;
+        private boolean awaitsRetry;
+
+        Suspect(long number) {
+            this.number = number;
+        }
+
+        boolean isIsolated() {
+            return rejectedTrials >= TRIALS_BEFORE_ISOLATION && !unresolved.isEmpty();
+        }
+
+        boolean isDueForTrial() {
+            return rejections >= REJECTIONS_BEFORE_TRIAL && !unresolved.isEmpty() && !awaitsRetry;
+        }
+    }
+
+    /**
+     * Creates an instance without suspects.
+     *
+     * @param shares the share of a proposed transaction, which may have left the mempool since
+     * @param modules the names of the modules that a transaction calls
+     */
+    public Isolation(
+            Mempool mempool, Function<Transaction, Share> shares, Function<Transaction, List<String>> modules) {
+        this.mempool = mempool;
+        this.shares = shares;
+        this.modules = modules;
+    }
+
+    // ---- outcomes
+
+    /** Called when this replica's own proposal with these transactions was notarized. */
+    public void accepted(Round round, List<Transaction> transactions) {
+        if (suspects.isEmpty()) {
+            return;
+        }
+        suspects.keySet().removeAll(bySubmitter(transactions).keySet());
+        halvings = Math.max(1, halvings - 1);
+        // At most every second proposal is a trial, even if the tried transactions turn out not to fit into a block.
+        mayTry = !mayTry;
+        seed = seedOf(round);
+        forgetResolved();
+    }
+
+    /** Called when more than a third of the power nullified this replica's own proposal without voting for it. */
+    public void rejected(Round round, List<Transaction> transactions, BlockTime now) {
+        Map<Submitter, List<Transaction>> proposed = bySubmitter(transactions);
+        boolean trial = mayTry && proposed.size() == 1;
+        mayTry = false;
+        seed = seedOf(round);
+        if (proposed.isEmpty()) {
+            // Proposals fail without anybody's transactions, so the earlier rejections say nothing about them either.
+            suspects.values().removeIf(suspect -> !suspect.isIsolated());
+            halvings = 0;
+            return;
+        }
+        halvings = suspects.isEmpty() ? 1 : Math.min(MAX_HALVINGS, halvings + 1);
+        proposed.forEach((submitter, own) -> suspect(submitter, own, trial, now));
+        enforceLimit();
+    }
+
+    private void suspect(Submitter submitter, List<Transaction> transactions, boolean trial, BlockTime now) {
+        Suspect earlier = suspects.remove(submitter);
+        // Earlier rejections count only while one of their transactions has not become final.
+        Suspect suspect = earlier == null || earlier.unresolved.isEmpty() ? new Suspect(suspectsCreated++) : earlier;
+        if (trial && suspect.isDueForTrial()) {
+            suspect.rejectedTrials++;
+            Set<String> called = new TreeSet<>();
+            transactions.forEach(transaction -> called.addAll(modules.apply(transaction)));
+            suspect.modules = List.copyOf(called);
+        }
+        suspect.rejections++;
+        suspect.unresolved.clear();
+        transactions.forEach(transaction -> suspect.unresolved.add(transaction.id()));
+        suspect.checkedAt = now;
+        suspect.awaitsRetry = suspect.isIsolated();
+        suspects.put(submitter, suspect);
+    }
+
+    private void enforceLimit() {
+        int size = suspects.values().stream().mapToInt(Isolation::size).sum();
+        for (Iterator<Suspect> oldest = suspects.values().iterator(); size > MAX_TRANSACTIONS; oldest.remove()) {
+            size -= size(oldest.next());
+        }
+    }
+
+    private static int size(Suspect suspect) {
+        return Math.max(1, suspect.unresolved.size());
+    }
+
+    private Map<Submitter, List<Transaction>> bySubmitter(List<Transaction> transactions) {
+        Map<Submitter, List<Transaction>> grouped = new LinkedHashMap<>();
+        for (Transaction transaction : transactions) {
+            Share share = shares.apply(transaction);
+            if (!isExempt(share)) {
+                grouped.computeIfAbsent(Submitter.of(share, transaction), first -> new ArrayList<>())
+                        .add(transaction);
+            }
+        }
+        return grouped;
+    }
+
+    /** The lane carries the revocation of the key that sends the calls, and calls no module of the user. */
+    private static boolean isExempt(Share share) {
+        return share.lane() && !share.member().isEmpty();
+    }
+
+    /** Called with the transactions of each final block, whoever proposed it. */
+    public void finalized(List<TransactionId> ids) {
+        if (suspects.isEmpty() || ids.isEmpty()) {
+            return;
+        }
+        Set<TransactionId> done = new LinkedHashSet<>(ids);
+        suspects.values().forEach(suspect -> suspect.unresolved.removeIf(done::contains));
+        forgetResolved();
+    }
+
+    /**
+     * Forgets the suspects whose transactions have all become final, as they do after an ordinary timeout. This waits
+     * while this replica's proposals keep failing: otherwise a Byzantine leader that finalizes the calls on a state on
+     * which they are harmless could make it start anew before each of its proposals.
+     */
+    private void forgetResolved() {
+        if (halvings <= 1) {
+            suspects.values().removeIf(suspect -> suspect.unresolved.isEmpty());
+        }
+    }
+
+    /** Called as time passes. Allows further trials, and forgets old suspects that have nothing pending. */
+    public void expire(BlockTime now) {
+        Map<Submitter, Suspect> old = new LinkedHashMap<>();
+        suspects.forEach((submitter, suspect) -> {
+            if (suspect.checkedAt.isAfter(now)) {
+                suspect.checkedAt = now; // the clock was set back
+            }
+            if (now.isAfter(suspect.checkedAt.plus(RETRY_INTERVAL))) {
+                suspect.awaitsRetry = false;
+            }
+            if (now.isAfter(suspect.checkedAt.plus(EXPIRY))) {
+                suspect.checkedAt = now;
+                old.put(submitter, suspect);
+            }
+        });
+        if (!old.isEmpty()) {
+            old.keySet().removeAll(pendingSubmitters());
+            suspects.keySet().removeAll(old.keySet());
+        }
+    }
+
+    // ---- choice
+
+    /** Which pending transactions the next proposal leaves out. The result is valid until the next change. */
+    public Predicate<Transaction> leftOut() {
+        if (suspects.isEmpty()) {
+            return transaction -> false;
+        }
+        Optional<Submitter> tried = nextTrial();
+        return transaction -> pendingSubmitter(transaction.id())
+                .filter(submitter -> tried.isPresent() ? !tried.get().equals(submitter) : !isInSample(submitter))
+                .isPresent();
+    }
+
+    private Optional<Submitter> nextTrial() {
+        if (!mayTry || suspects.values().stream().noneMatch(Suspect::isDueForTrial)) {
+            return Optional.empty();
+        }
+        Set<Submitter> pending = pendingSubmitters();
+        return suspects.entrySet().stream()
+                .filter(entry -> entry.getValue().isDueForTrial() && pending.contains(entry.getKey()))
+                .max(Comparator.comparingLong(entry -> draw(entry.getValue())))
+                .map(Map.Entry::getKey);
+    }
+
+    private boolean isInSample(Submitter submitter) {
+        Suspect suspect = suspects.get(submitter);
+        return suspect == null
+                || ((suspect.rejectedTrials == 0 || suspect.unresolved.isEmpty())
+                        && Long.numberOfTrailingZeros(draw(suspect)) >= halvings);
+    }
+
+    private long draw(Suspect suspect) {
+        return mix(seed + suspect.number);
+    }
+
+    private static long seedOf(Round round) {
+        return mix(mix(round.epoch().number()) + round.view().number());
+    }
+
+    /** The output function of SplitMix64. The draws may be predictable, since no submitter can influence them. */
+    private static long mix(long value) {
+        long bits = (value + 1) * 0x9e3779b97f4a7c15L;
+        bits = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;
+        bits = (bits ^ (bits >>> 27)) * 0x94d049bb133111ebL;
+        return bits ^ (bits >>> 31);
+    }
+
+    // ---- queries
+
+    /**
+     * Whether a pending transaction is of an isolated submitter. It must not start a view's timers, or leaders would
+     * propose empty blocks without a pause until it expires (consensus.md, Idle).
+     */
+    public boolean isIsolated(TransactionId id) {
+        return !suspects.isEmpty()
+                && pendingSubmitter(id)
+                        .map(suspects::get)
+                        .filter(Suspect::isIsolated)
+                        .isPresent();
+    }
+
+    /** The number of pending transactions that are not of isolated submitters. */
+    public long countNotIsolated() {
+        if (suspects.values().stream().noneMatch(Suspect::isIsolated)) {
+            return mempool.count();
+        }
+        return mempool.entries().stream()
+                .filter(entry -> !isIsolated(entry.transaction().id()))
+                .count();
+    }
+
+    /** The isolated submitters, at most 32 of them. */
+    public List<Isolated> isolated() {
+        return suspects.entrySet().stream()
+                .filter(entry -> entry.getValue().isIsolated())
+                .limit(MAX_REPORTED)
+                .map(entry -> new Isolated(entry.getKey(), entry.getValue().modules))
+                .toList();
+    }
+
+    private Set<Submitter> pendingSubmitters() {
+        return mempool.entries().stream()
+                .flatMap(entry -> submitter(entry).stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private Optional<Submitter> pendingSubmitter(TransactionId id) {
+        return mempool.entry(id).flatMap(Isolation::submitter);
+    }
+
+    /** Empty if the transaction is exempt from isolation. */
+    private static Optional<Submitter> submitter(Entry entry) {
+        return isExempt(entry.share())
+                ? Optional.empty()
+                : Optional.of(Submitter.of(entry.share(), entry.transaction()));
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorate.protocol.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.Verified;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Which votes show that a proposal was rejected: consensus.md, Nullify and Isolation. */
+class RejectedProposalTest {
+    private static final int SUBMITTERS = 16;
+
+    private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
+    private final int leader = chain.leader(1);
+    private final int second = (leader + 1) % 4;
+    private final int third = (leader + 2) % 4;
+    private final int fourth = (leader + 3) % 4;
+
+    @Test
+    void validatorThatVotedForAProposalNullifiesOnceMoreThanAThirdHasRejectedIt() {
+        Solo solo = new Solo(chain, second).start().propose(chain.block(chain.root, 1, 1_000), 1, 0);
+
+        solo.votes(Solo.nullifies(1), third);
+        assertThat(solo.cast()).doesNotContain(Solo.nullifies(1));
+
+        solo.votes(Solo.nullifies(1), fourth);
+        assertThat(solo.cast()).contains(Solo.nullifies(1));
+    }
+
+    @Test
+    void leaderLeavesOutSomeSubmittersOfItsRejectedProposal() {
+        Solo solo = leaderThatProposed();
+
+        solo.votes(Solo.nullifies(1), third, fourth);
+
+        assertThat(solo.round()).isEqualTo(Solo.round(2));
+        assertThat(solo.replica().pending()).hasSizeLessThan(SUBMITTERS);
+    }
+
+    /** One validator is down, so a Byzantine one can make any view fail. The honest ones vote, and then time out. */
+    @Test
+    void byzantineValidatorThatDeniesAQuorumMakesNobodyASuspect() {
+        Solo solo = leaderThatProposed();
+        Subject proposal = solo.cast().get(0);
+
+        solo.votes(Solo.nullifies(1), third).votes(proposal, second).votes(Solo.nullifies(1), second);
+        solo.fire(Timer.ViewEnd.class);
+
+        assertThat(solo.round()).isEqualTo(Solo.round(2));
+        assertThat(solo.replica().pending()).hasSize(SUBMITTERS);
+    }
+
+    private Solo leaderThatProposed() {
+        Solo solo = new Solo(chain, leader).start();
+        solo.step(new Input.Submitted(IntStream.range(0, SUBMITTERS)
+                .mapToObj(number -> Verified.trusted(signedBy(TestChain.signer(100 + number))))
+                .toList()));
+        return solo;
+    }
+
+    private Transaction signedBy(Signer sender) {
+        Transaction.Draft draft = new Transaction.Draft(
+                chain.genesis.chain(),
+                sender.publicKey(),
+                new Transaction.Salt(0, 0),
+                new BlockTime(60_000),
+                List.of(new byte[1]));
+        return draft.signed(sender.sign(draft.signingBytes()));
+    }
+}

@@ -1,0 +1,245 @@
+package io.quorate.simulator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import com.google.protobuf.UInt64Value;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
+import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.ReadContext;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.mempool.Isolation;
+import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.Submitter;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.simulator.module.ModuleSetup;
+import io.quorate.simulator.scenario.BehaviorKind;
+import io.quorate.simulator.scenario.ByzantineValidator;
+import io.quorate.simulator.scenario.ChainSettings;
+import io.quorate.simulator.scenario.ClientLoad;
+import io.quorate.simulator.scenario.Conditions;
+import io.quorate.simulator.scenario.Delays;
+import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.Motion;
+import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.scheme.SimulatedScheme;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** consensus.md, Isolation: a module whose results differ between the nodes delays only those who call it. */
+class DisagreementTest {
+    private static final String MODULE = "stopwatch";
+    private static final Empty EMPTY = Empty.getDefaultInstance();
+    private static final Operation CALL = Operation.of(MODULE, EMPTY);
+    private static final Duration SOON = Duration.ofSeconds(3);
+    private static final Isolated FIRST_MEMBER = new Isolated(new Submitter.Member("node-0"), List.of(MODULE));
+
+    private Cluster cluster;
+    private long executions;
+    /** The result of a call. Like a clock, it is another one at each execution. */
+    private LongSupplier result = () -> executions++;
+
+    private final class Stopwatch implements ChainModule<Empty, Empty, UInt64Value, Empty> {
+        @Override
+        public ModuleSchema<Empty, Empty, UInt64Value, Empty> schema() {
+            return ModuleSchema.of(MODULE, 1, EMPTY, EMPTY, UInt64Value.getDefaultInstance(), EMPTY);
+        }
+
+        @Override
+        public UInt64Value execute(CallContext context, Empty call) {
+            return UInt64Value.of(result.getAsLong());
+        }
+
+        @Override
+        public Message query(ReadContext context, Empty request) {
+            return EMPTY;
+        }
+    }
+
+    /** Starts a chain of members, each of which has a validator. */
+    private void start(long seed, int members, ByzantineValidator... byzantine) {
+        // A cluster injects no faults, so the motion only makes the chain one of members.
+        start(seed, members, List.of(new Fault.Governance(0, new Motion.CancelUpgrade())), byzantine);
+    }
+
+    private void start(long seed, int nodes, List<Fault> faults, ByzantineValidator... byzantine) {
+        Scenario scenario = new Scenario(
+                seed,
+                Collections.nCopies(nodes, 100L),
+                List.of(byzantine),
+                Conditions.healthy(Delays.parse("5..20ms")),
+                faults,
+                new ChainSettings(250, 1_000, 20_000),
+                new ClientLoad(false, 0),
+                0);
+        ModuleSetup builtIn = ModuleSetup.BUILT_IN;
+        ModuleSetup modules = new ModuleSetup(
+                Stream.concat(
+                                builtIn.specs().stream(),
+                                Stream.of(new Stopwatch().schema().spec(EMPTY)))
+                        .toList(),
+                List.of(new Stopwatch()),
+                builtIn.workload(),
+                builtIn.invariant(),
+                builtIn.outcomes(),
+                builtIn.errors());
+        cluster = Cluster.withoutDeterminismCheck(scenario, modules).startAll();
+        cluster.runFor(Duration.ofSeconds(3));
+    }
+
+    private MemberKeys member(int node) {
+        return cluster.world.keys().member(node);
+    }
+
+    private TransactionId submit(Signer sender, Operation operation) {
+        Transaction transaction = cluster.world.clients().transaction(sender, operation);
+        cluster.world.clients().submit(transaction, cluster.node(1));
+        return transaction.id();
+    }
+
+    private TransactionId write(int member) {
+        return submit(member(member).operator(), Clients.put(member(member).name("key"), "value"));
+    }
+
+    /** The members from {@code first} on write at the same moment, and all their writes become final in time. */
+    private void assertWritesBecomeFinal(int first, Duration within) {
+        List<TransactionId> writes = IntStream.range(
+                        first, cluster.world.scenario().nodes())
+                .mapToObj(this::write)
+                .toList();
+        cluster.runUntil(within, () -> writes.stream().allMatch(cluster::isFinal));
+    }
+
+    private List<List<Isolated>> isolatedByEachNode() {
+        return cluster.world.honest().stream()
+                .map(node -> cluster.replica(node.number()).snapshot().isolated())
+                .toList();
+    }
+
+    private void awaitIsolation(Isolated expected) {
+        cluster.runUntil(
+                Duration.ofSeconds(10), () -> isolatedByEachNode().stream().allMatch(List.of(expected)::equals));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 4", "2, 4", "3, 7"})
+    void otherMembersWritesBecomeFinalAndEveryValidatorNamesMemberAndModule(long seed, int members) {
+        start(seed, members);
+
+        TransactionId call = submit(member(0).operator(), CALL);
+
+        for (int round = 0; round < 5; round++) {
+            assertWritesBecomeFinal(1, SOON);
+            assertThat(isolatedByEachNode()).allMatch(List.of(FIRST_MEMBER)::containsAll);
+        }
+        awaitIsolation(FIRST_MEMBER);
+        assertThat(cluster.world.checker().isFinal(call)).isFalse();
+        assertThat(cluster.accusers).isEmpty();
+    }
+
+    /** A node executes a proposal when it receives it. Half of the validators vote for the block, which is no quorum. */
+    @Test
+    void resultThatDependsOnTheMachineCostsNoTimeouts() {
+        start(1, 8);
+        result = () -> cluster.lastReceiver % 2;
+
+        submit(member(0).operator(), CALL);
+
+        assertWritesBecomeFinal(1, SOON);
+        awaitIsolation(FIRST_MEMBER);
+    }
+
+    @Test
+    void lastMemberStillWritesWhileAllOthersKeepCallingTheModule() {
+        start(1, 7);
+
+        for (int round = 0; round < 5; round++) {
+            IntStream.range(0, 6).forEach(caller -> submit(member(caller).operator(), CALL));
+            assertWritesBecomeFinal(6, Duration.ofSeconds(5));
+        }
+
+        assertThat(isolatedByEachNode().stream().flatMap(List::stream).map(Isolated::submitter))
+                .doesNotContain(new Submitter.Member("node-6"));
+    }
+
+    @Test
+    void validatorThatNullifiesEveryViewFramesNobodyAndPreventsNoIsolation() {
+        start(1, 4, new ByzantineValidator(3, List.of(BehaviorKind.NULLIFY)));
+
+        submit(member(0).operator(), CALL);
+
+        for (int round = 0; round < 5; round++) {
+            assertWritesBecomeFinal(1, SOON);
+            assertThat(isolatedByEachNode()).allMatch(List.of(FIRST_MEMBER)::containsAll);
+        }
+        awaitIsolation(FIRST_MEMBER);
+    }
+
+    @Test
+    void isolatedCallCausesNoMoreBlocksThanAnIdleChainHas() {
+        start(1, 4);
+        submit(member(0).operator(), CALL);
+        awaitIsolation(FIRST_MEMBER);
+        long before = cluster.height(0);
+
+        cluster.runFor(Duration.ofSeconds(30));
+
+        assertThat(cluster.height(0) - before).isBetween(20L, 32L);
+    }
+
+    @Test
+    void isolationOnlyDelays() {
+        start(1, 4);
+        TransactionId call = submit(member(0).operator(), CALL);
+        awaitIsolation(FIRST_MEMBER);
+        TransactionId write = write(0);
+
+        result = () -> 0;
+
+        cluster.runUntil(Isolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(call) && cluster.isFinal(write));
+        assertThat(isolatedByEachNode()).allMatch(List::isEmpty);
+    }
+
+    @Test
+    void isolatedMemberRevokesTheCallingKeyAtOnceAndThenWritesAgain() {
+        start(1, 4);
+        submit(member(0).spare(), CALL);
+        awaitIsolation(FIRST_MEMBER);
+
+        Agenda agenda = cluster.world.agenda().orElseThrow();
+        agenda.add(new Motion.RevokeKey(0));
+        agenda.start();
+        cluster.runFor(Duration.ofMillis(500));
+
+        assertThat(new Members(cluster.node(1).store().state())
+                        .sender(member(0).spare().publicKey()))
+                .isInstanceOf(Sender.Revoked.class);
+        TransactionId write = write(0);
+        cluster.runUntil(Isolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(write));
+    }
+
+    @Test
+    void guestIsIsolatedByItsKey() {
+        start(1, 4, List.of());
+        Signer guest = new SimulatedScheme(1).named("guest");
+
+        submit(guest, CALL);
+        TransactionId write = cluster.submit(1);
+
+        cluster.runUntil(SOON, () -> cluster.isFinal(write));
+        awaitIsolation(new Isolated(new Submitter.Guest(guest.publicKey()), List.of(MODULE)));
+    }
+}

@@ -470,9 +470,9 @@ public final class Chain implements Application {
             return invalid;
         }
         try {
-            if (transaction.size() > Transaction.MAX_BYTES) {
-                // Otherwise any member could fill blocks with certificates of a set that is larger than the chain's.
-                EvidenceRules.checkSize(
+            if (isAccusation(transaction)) {
+                // consensus.md, Evidence: a node neither stores nor relays evidence that can punish nobody
+                EvidenceRules.admit(
                         last,
                         time,
                         SubmitEvidence.decode(Operation.envelope(

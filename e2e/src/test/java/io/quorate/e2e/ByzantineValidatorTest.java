@@ -80,22 +80,22 @@ class ByzantineValidatorTest {
         assertHonestNodesFinalize();
     }
 
-    /** Dave is punished once for each round, and stays out of the set because it does not ask to be unjailed. */
+    /** Dave is punished once for each epoch, and stays out of the set because it does not ask to be unjailed. */
     @ParameterizedTest
     @ValueSource(strings = {"over-limit", "bad-transaction"})
-    void aProposerOfInvalidBlocksIsPunishedForEachAndLeavesTheNextSet(String character) throws Exception {
+    void aProposerOfInvalidBlocksIsPunishedOncePerEpochAndLeavesTheNextSet(String character) throws Exception {
         startWithDaveAs(character);
         for (Member member : honest) {
             awaitAnEpochWithoutDave(member);
-            Set<String> rounds = new HashSet<>();
+            Set<String> epochs = new HashSet<>();
             for (JsonNode penalty : penalties(member)) {
                 assertThat(penalty.path("name").asText()).isEqualTo("dave");
                 assertThat(penalty.path("reason").asText()).isEqualTo("InvalidProposal");
-                assertThat(rounds.add(penalty.path("epoch") + "/" + penalty.path("view")))
+                assertThat(epochs.add(penalty.path("epoch").asText()))
                         .as("punished once in %s", penalty)
                         .isTrue();
             }
-            assertThat(rounds).isNotEmpty();
+            assertThat(epochs).isNotEmpty();
         }
         assertHonestNodesFinalize();
     }

@@ -343,8 +343,8 @@ final class LedgerFailures {
         ledger.fails(code, sender, List.of(operations));
     }
 
-    /** A node does not admit a transaction that fails whatever the state is. */
-    private void refused(String code, Signer sender, Operation... operations) throws Exception {
+    /** A node does not admit a transaction that fails whatever the state is, nor evidence that can punish nobody. */
+    void refused(String code, Signer sender, Operation... operations) throws Exception {
         JsonNode error = ledger.at(ALICE)
                 .error("tx.submit", LedgerByCurl.submission(ledger.transaction(sender, List.of(operations))));
         assertThat(error.at("/data/code").asText()).isEqualTo(code);
@@ -380,7 +380,7 @@ final class LedgerFailures {
 
     private void badEvidence(Signer sender) throws Exception {
         Signer votes = ALICE.validator().signer();
-        fails("FUTURE_EVIDENCE", sender, equivocation(seat(), votes, 1_000_000));
+        refused("FUTURE_EVIDENCE", sender, equivocation(seat(), votes, 1_000_000));
         ObjectNode seat = seat();
         fails(
                 "INVALID_EVIDENCE",

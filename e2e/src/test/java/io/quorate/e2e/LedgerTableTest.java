@@ -293,7 +293,7 @@ class LedgerTableTest {
 
             Operation proposal = failures().invalidProposal(seat, erins);
             assertPunished(ERIN, ALLOTTED, proposal);
-            ledger().fails("ALREADY_PUNISHED", ledger().newAccount(), List.of(proposal));
+            failures().refused("ALREADY_PUNISHED", ledger().newAccount(), proposal);
             ledger().fails("JAILED", ERIN, List.of(new StakingOperation.Leave()));
             awaitNoSeat(ERIN);
             ledger().fails("NO_STAKE", ERIN, List.of(new StakingOperation.Unjail()));
@@ -315,7 +315,7 @@ class LedgerTableTest {
                     failures().equivocation(finn, finns, finn.path("epoch").asLong());
             // 5% of the stake, rounded up
             assertPunished(FINN, 1, twoVotes);
-            ledger().fails("ALREADY_PUNISHED", ledger().newAccount(), List.of(twoVotes));
+            failures().refused("ALREADY_PUNISHED", ledger().newAccount(), twoVotes);
             ledger().fails("JAILED_FOR_GOOD", FINN, List.of(new StakingOperation.Unjail()));
             JsonNode penalties = alice().result("consensus.evidence", Map.of()).path("penalties");
             assertThat(penalties).hasSize(2);

@@ -7,6 +7,7 @@ import io.quorate.chain.module.Result;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.Slash.Reason;
+import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.slashing.Slashed;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation.Join;
@@ -20,6 +21,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
 import java.util.List;
@@ -88,15 +90,64 @@ class PenaltyTest {
     }
 
     @Test
-    void anInvalidProposalIsPunishedOncePerValidatorAndRound() {
+    void invalidProposalsForAnyNumberOfViewsCostOnePenaltyInAnEpoch() {
         StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+
+        // A remote signer signs a vote for any later view, whoever leads it.
+        chain.accuse(chain.invalidProposal("d", ONE, 1_000_000_000));
+
+        for (int view = 1_000_000_000; view < 1_000_000_100; view++) {
+            assertThat(chain.fail("a", new SubmitEvidence(chain.invalidProposal("d", ONE, view))))
+                    .isEqualTo("ALREADY_PUNISHED");
+        }
+        assertThat(chain.stake("d")).isEqualTo(990);
+    }
+
+    @Test
+    void theCapIsSeparateForEachValidatorEpochAndKindOfFault() {
+        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        chain.endEpoch();
+
+        chain.accuse(chain.invalidProposal("d", ONE, 7));
+        chain.accuse(chain.invalidProposal("c", ONE, 7));
+        chain.accuse(chain.invalidProposal("d", new Epoch(2), 7));
+        chain.accuse(chain.equivocation("d", ONE, 7));
+
+        assertThat(chain.stake("c")).isEqualTo(990);
+        assertThat(chain.stake("d")).isEqualTo(930);
+    }
+
+    @Test
+    void evidenceBeyondTheCapEntersNeitherTheEvidencePoolNorTheMempool() {
+        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        Evidence further = chain.invalidProposal("d", ONE, 8);
+        Transaction transaction = chain.transaction(StakingChain.account("a"), new SubmitEvidence(further));
+        assertThat(chain.ledger().withhold(chain.state(), chain.time(), transaction))
+                .isEmpty();
 
         chain.accuse(chain.invalidProposal("d", ONE, 7));
 
-        assertThat(chain.fail("a", new SubmitEvidence(chain.invalidProposal("d", ONE, 7))))
-                .isEqualTo("ALREADY_PUNISHED");
-        chain.accuse(chain.invalidProposal("d", ONE, 8));
-        assertThat(chain.stake("d")).isEqualTo(980);
+        assertThat(chain.ledger().refuse(chain.state(), chain.time(), further))
+                .map(refusal -> refusal.code())
+                .contains("ALREADY_PUNISHED");
+        assertThat(chain.ledger().withhold(chain.state(), chain.time(), transaction))
+                .map(refusal -> refusal.code())
+                .contains("ALREADY_PUNISHED");
+    }
+
+    @Test
+    void theRecordOfAnInvalidProposalEndsWithTheEvidenceWindow() {
+        StakingChain chain = StakingChain.of(10, 10, 10, 10);
+        chain.accuse(chain.invalidProposal("d", ONE, 7));
+        for (int i = 0; i < 4; i++) {
+            chain.endEpoch();
+        }
+        assertThat(SlashRecords.invalidProposers(chain.state(), ONE).members()).hasSize(1);
+
+        chain.pass(DAY.plusMinutes(1));
+        chain.blocksBy("a", 1);
+
+        assertThat(SlashRecords.invalidProposers(chain.state(), ONE).members()).isEmpty();
     }
 
     @Test

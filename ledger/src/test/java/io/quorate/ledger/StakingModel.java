@@ -41,7 +41,7 @@ final class StakingModel {
         COLLUSION
     }
 
-    private record Penalty(String name, Fault fault, int epoch, long view, long cost) {}
+    private record Penalty(String name, Fault fault, int epoch, long cost) {}
 
     private record Proposal(String name, long stake) {}
 
@@ -240,20 +240,19 @@ final class StakingModel {
      *
      * @param proves whether the evidence is valid
      */
-    Optional<FailureCode> accuse(Member member, boolean equivocation, int epoch, long view, boolean proves, long now) {
+    Optional<FailureCode> accuse(Member member, boolean equivocation, int epoch, boolean proves, long now) {
         String name = member.name;
         Fault fault = equivocation ? Fault.EQUIVOCATION : Fault.INVALID_PROPOSAL;
         boolean isPunished = penalties.stream()
                 .anyMatch(each -> each.name.equals(name)
                         && (each.fault == fault || (equivocation && each.fault == Fault.COLLUSION))
-                        && each.epoch == epoch
-                        && (equivocation || each.view == view));
+                        && each.epoch == epoch);
         boolean isOld = isOld(epoch, now);
         return new Reasons()
                 .add(FailureCode.EVIDENCE_TOO_OLD, isOld)
                 .add(FailureCode.ALREADY_PUNISHED, isPunished || (!equivocation && stake(name) == 0))
                 .add(FailureCode.INVALID_EVIDENCE, !proves)
-                .orElse(() -> punish(new Penalty(name, fault, epoch, view, share(member.power, equivocation ? 5 : 1))));
+                .orElse(() -> punish(new Penalty(name, fault, epoch, share(member.power, equivocation ? 5 : 1))));
     }
 
     private boolean isOld(int epoch, long now) {
@@ -261,7 +260,7 @@ final class StakingModel {
     }
 
     /** Evidence of two conflicting certificates that the same members of an epoch's set signed. */
-    Optional<FailureCode> collude(List<Member> members, int epoch, long view, long now) {
+    Optional<FailureCode> collude(List<Member> members, int epoch, long now) {
         List<Member> newcomers = members.stream()
                 .filter(member -> penalties.stream()
                         .noneMatch(each ->
@@ -272,7 +271,7 @@ final class StakingModel {
                 .add(FailureCode.ALREADY_PUNISHED, newcomers.isEmpty())
                 .add(FailureCode.INVALID_EVIDENCE, 3 * power(members) < 2 * power(sets.get(epoch)))
                 .orElse(() -> newcomers.forEach(
-                        each -> punish(new Penalty(each.name, Fault.COLLUSION, epoch, view, Long.MAX_VALUE))));
+                        each -> punish(new Penalty(each.name, Fault.COLLUSION, epoch, Long.MAX_VALUE))));
     }
 
     /** A percentage of the power, rounded up. */
@@ -287,7 +286,7 @@ final class StakingModel {
     /** Applies a penalty, limited to the remaining stake, and cancels a pending join, leave or unjail. */
     private void punish(Penalty penalty) {
         long cost = Math.min(penalty.cost, stake(penalty.name));
-        penalties.add(new Penalty(penalty.name, penalty.fault, penalty.epoch, penalty.view, cost));
+        penalties.add(new Penalty(penalty.name, penalty.fault, penalty.epoch, cost));
         jailings.put(penalty.name, epoch());
         queue.removeIf(each -> each.name.equals(penalty.name) && each.wish != Wish.POWER);
     }

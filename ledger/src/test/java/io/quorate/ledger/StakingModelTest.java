@@ -213,7 +213,7 @@ class StakingModelTest {
                         "whoever",
                         "accuses " + members + " of epoch " + epoch + " of collusion",
                         new SubmitEvidence(chain.collusion(in, view, keys)));
-                return model.collude(members, epoch, view, now);
+                return model.collude(members, epoch, now);
             }
             Member member = any(model.set(epoch));
             boolean equivocation = random.nextInt(3) == 0;
@@ -228,7 +228,7 @@ class StakingModelTest {
                                     : proves
                                             ? chain.invalidProposal(member.key(), in, view)
                                             : chain.invalidProposal(member.key(), in, view, 0)));
-            return model.accuse(member, equivocation, epoch, view, proves, now);
+            return model.accuse(member, equivocation, epoch, proves, now);
         }
     }
 }

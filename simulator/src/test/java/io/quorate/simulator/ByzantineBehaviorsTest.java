@@ -119,14 +119,14 @@ class ByzantineBehaviorsTest {
     }
 
     /**
-     * The simulator's invariants fail a run if a validator is punished twice for one round, or not punished for
+     * The simulator's invariants fail a run if a validator is punished twice for one epoch, or not punished for
      * pooled evidence.
      */
     @ParameterizedTest
     @EnumSource(
             value = BehaviorKind.class,
             names = {"OVER_LIMIT", "BAD_TRANSACTION"})
-    void provableInvalidProposalsArePunishedOncePerRound(BehaviorKind kind) {
+    void provableInvalidProposalsArePunishedOncePerEpoch(BehaviorKind kind) {
         TreeSet<Round> rounds = new TreeSet<>();
         RunObserver observer = new RunObserver() {
             @Override

@@ -34,7 +34,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Executes SubmitEvidence. Anyone may submit evidence; each fault is punished once. See validators.md, Faults.
+ * Executes SubmitEvidence. Anyone may submit evidence; a validator is punished once for each kind
+ * of fault in an epoch. See consensus.md, Evidence.
  * Checks are in the order of {@link SlashingFailures}.
  */
 public final class EvidenceRules {
@@ -85,8 +86,11 @@ public final class EvidenceRules {
         return set;
     }
 
-    /** As {@link #check}, and refuses evidence with more votes than two certificates of its epoch can have. */
-    public static void checkSize(ReadableState state, BlockTime time, Evidence evidence) {
+    /**
+     * As {@link #check}, and refuses evidence with more votes than two certificates of its epoch can have. Otherwise any
+     * member could fill blocks with certificates of a set that is larger than the chain's.
+     */
+    public static void admit(ReadableState state, BlockTime time, Evidence evidence) {
         if (evidence.votes().size() > 2 * check(state, time, evidence).size()) {
             throw SlashingFailures.INVALID_EVIDENCE.reject();
         }
@@ -101,7 +105,7 @@ public final class EvidenceRules {
             case COLLUSION ->
                 SlashRecords.colluders(state, epoch).unslashed(accused).isEmpty();
             case INVALID_PROPOSAL ->
-                SlashRecords.isPunished(state, evidence.round(), accused.get(0))
+                SlashRecords.invalidProposers(state, epoch).unslashed(accused).isEmpty()
                         // Without stake there is nothing to slash, and records of such faults would only fill the
                         // state.
                         || account(state, set, accused.get(0)).stake().units() == 0;
@@ -144,7 +148,7 @@ public final class EvidenceRules {
                     slash(first, Reason.EQUIVOCATION, share(first, parameters.equivocationPenalty()));
                 }
                 case INVALID_PROPOSAL -> {
-                    SlashRecords.punish(context.state(), evidence.round(), first);
+                    SlashRecords.addInvalidProposers(context.state(), epoch, accused);
                     slash(first, Reason.INVALID_PROPOSAL, share(first, parameters.invalidProposalPenalty()));
                 }
                 case COLLUSION -> {

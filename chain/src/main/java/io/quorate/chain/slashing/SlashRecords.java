@@ -7,16 +7,13 @@ import io.quorate.chain.state.Space;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
 /** Stores all penalties in order, and which faults were already punished. */
 public final class SlashRecords {
     private static final StateKey COUNT = Space.SLASH.key();
-    private static final byte[] PRESENT = {1};
 
     private SlashRecords() {}
 
@@ -34,12 +31,13 @@ public final class SlashRecords {
         overlay.put(COUNT, new RecordWriter().number(number + 1).toBytes());
     }
 
-    public static boolean isPunished(ReadableState state, Round round, ValidatorIndex validator) {
-        return state.get(proposalKey(round, validator)).isPresent();
+    /** The validators punished for an invalid proposal in an epoch. */
+    public static Culprits invalidProposers(ReadableState state, Epoch epoch) {
+        return culprits(state, Space.INVALID_PROPOSERS, epoch);
     }
 
-    public static void punish(Overlay overlay, Round round, ValidatorIndex validator) {
-        overlay.put(proposalKey(round, validator), PRESENT);
+    public static void addInvalidProposers(Overlay overlay, Epoch epoch, List<ValidatorIndex> offenders) {
+        add(overlay, Space.INVALID_PROPOSERS, epoch, offenders);
     }
 
     /** The validators punished for equivocation in an epoch, including those punished for collusion. */
@@ -61,8 +59,9 @@ public final class SlashRecords {
         add(overlay, Space.EQUIVOCATORS, epoch, equivocators(overlay, epoch).unslashed(offenders));
     }
 
-    /** Removes both records of an epoch that is older than the evidence window. */
+    /** Removes the records of an epoch that is older than the evidence window. */
     public static void forget(Overlay overlay, Epoch epoch) {
+        overlay.delete(Space.INVALID_PROPOSERS.numbered(epoch.number()));
         overlay.delete(Space.EQUIVOCATORS.numbered(epoch.number()));
         overlay.delete(Space.COLLUDERS.numbered(epoch.number()));
     }
@@ -81,13 +80,5 @@ public final class SlashRecords {
 
     private static StateKey keyOf(long number) {
         return Space.SLASH.numbered(number);
-    }
-
-    private static StateKey proposalKey(Round round, ValidatorIndex validator) {
-        return Space.PUNISHED.key(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
-                .putLong(round.epoch().number())
-                .putLong(round.view().number())
-                .putInt(validator.number())
-                .array());
     }
 }

@@ -11,7 +11,10 @@ public final class SlashingFailures {
     public static final FailureReason FUTURE_EVIDENCE = reason("FUTURE_EVIDENCE", 0, "epoch {} has not begun");
     public static final FailureReason EVIDENCE_TOO_OLD =
             reason("EVIDENCE_TOO_OLD", 0, "the evidence window has passed epoch {}");
-    public static final FailureReason ALREADY_PUNISHED = reason("ALREADY_PUNISHED", 0, "the fault was already slashed");
+    public static final FailureReason ALREADY_PUNISHED = reason(
+            "ALREADY_PUNISHED",
+            0,
+            "the validator was already punished for this kind of fault in this epoch, or has no stake left");
     public static final FailureReason UNKNOWN_ACCUSED =
             reason("INVALID_EVIDENCE", 0, "there is no validator {} in the set of epoch {}");
     public static final FailureReason INVALID_EVIDENCE = reason("INVALID_EVIDENCE", 1, "the evidence is invalid");

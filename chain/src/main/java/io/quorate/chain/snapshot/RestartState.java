@@ -116,7 +116,7 @@ public final class RestartState {
             // With its old stake, a validator that was left out could join again unasked.
             case ACTIVATION, ACTIVATION_BOUNDS, CONSENSUS_KEY, STAKE_TOTALS, VALIDATOR -> false;
             // These name epochs, and the new chain counts its own.
-            case COLLUDERS, EPOCH, EPOCH_BOUNDS, EQUIVOCATORS, MEMBERS, PRODUCTION, PUNISHED, SLASH -> false;
+            case COLLUDERS, EPOCH, EPOCH_BOUNDS, EQUIVOCATORS, INVALID_PROPOSERS, MEMBERS, PRODUCTION, SLASH -> false;
             // These are derived.
             case KNOWN_TRANSACTION, STAKE_ORDER, TREE_PAGE -> false;
         };

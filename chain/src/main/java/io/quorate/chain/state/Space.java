@@ -47,8 +47,8 @@ public enum Space {
     WINDOW('w'),
     /** The bounds of that window. */
     WINDOW_BOUNDS('x'),
-    /** Punished invalid proposals, by round and validator. */
-    PUNISHED('y'),
+    /** Validators that were punished for an invalid proposal in an epoch, by its number. */
+    INVALID_PROPOSERS('y'),
     /** Validators that equivocated in an epoch, by its number. */
     EQUIVOCATORS('z'),
     /** Validators that colluded in an epoch, by its number. */

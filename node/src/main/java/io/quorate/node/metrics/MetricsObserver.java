@@ -12,7 +12,6 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
@@ -72,7 +71,7 @@ public final class MetricsObserver implements Observer {
         this.lastFinality = nanos.getAsLong();
     }
 
-    private record Fault(String reason, String validator, String period) {}
+    private record Fault(String reason, String validator, String epoch) {}
 
     /** The leader of a round, the validators whose votes arrived, and those that signed its certificates. */
     private static final class RoundVotes {
@@ -170,11 +169,7 @@ public final class MetricsObserver implements Observer {
     public void accused(Evidence evidence) {
         Epoch epoch = evidence.round().epoch();
         for (ValidatorIndex accused : evidence.accused()) {
-            countFault(
-                    evidence.misbehaviour().label(),
-                    names.of(epoch, accused),
-                    epoch.toString(),
-                    evidence.round().view().toString());
+            countFault(evidence.misbehaviour().label(), names.of(epoch, accused), epoch.toString());
         }
     }
 
@@ -183,16 +178,13 @@ public final class MetricsObserver implements Observer {
         countFault(
                 fields.getOrDefault("reason", ""),
                 names.of(PublicKey.fromHex(fields.getOrDefault("key", ""))),
-                fields.getOrDefault("epoch", ""),
-                fields.getOrDefault("view", ""));
+                fields.getOrDefault("epoch", ""));
     }
 
     /** Counts a fault once, even if both its evidence and its penalty are seen. */
-    private void countFault(String reason, String validator, String epoch, String view) {
-        // validators.md, Faults: invalid proposals count once per validator and round, other faults once
-        // per epoch
-        String period = reason.equals(Misbehaviour.INVALID_PROPOSAL.label()) ? epoch + "/" + view : epoch;
-        if (faults.putIfAbsent(new Fault(reason, validator, period), nanos.getAsLong()) == null) {
+    private void countFault(String reason, String validator, String epoch) {
+        // consensus.md, Evidence: each kind of fault counts once for a validator and an epoch
+        if (faults.putIfAbsent(new Fault(reason, validator, epoch), nanos.getAsLong()) == null) {
             metrics.byzantine.add(1, reason);
         }
     }

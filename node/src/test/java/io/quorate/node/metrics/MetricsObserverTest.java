@@ -211,7 +211,7 @@ class MetricsObserverTest {
     }
 
     @Test
-    void faultsOfOtherValidatorsEpochsOrRoundsCountSeparately() {
+    void faultsCountOnceForEachValidatorEpochAndKind() {
         finalized(
                 3,
                 penalty("Equivocation", 1, 1, 2),
@@ -221,7 +221,7 @@ class MetricsObserverTest {
                 penalty("InvalidProposal", 3, 1, 7));
         assertThat(metrics.scrape())
                 .contains("byzantine_nodes_detected_total{reason=\"Equivocation\"} 3.0\n")
-                .contains("byzantine_nodes_detected_total{reason=\"InvalidProposal\"} 2.0\n");
+                .contains("byzantine_nodes_detected_total{reason=\"InvalidProposal\"} 1.0\n");
     }
 
     @Test

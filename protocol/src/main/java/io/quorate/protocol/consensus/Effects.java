@@ -84,11 +84,8 @@ public interface Effects {
     /** Pending transactions, oldest first, to fill a block from. */
     Iterable<Transaction> pending();
 
-    /**
-     * Reports evidence of misbehaviour; it may be known already. Returns false if the evidence pool is full, so that
-     * the evidence must be reported again later.
-     */
-    boolean reportEvidence(Evidence evidence);
+    /** Reports evidence of misbehaviour; it may be known already. */
+    void reportEvidence(Evidence evidence);
 
     /** Called when a vote was counted for the first time. */
     void counted(Vote vote);

@@ -10,7 +10,6 @@ import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.util.ArrayList;
@@ -31,9 +30,6 @@ import java.util.stream.Stream;
  * equivocated.
  */
 final class EquivocationDetector {
-    /** Maximum number of invalid proposals that are kept because the evidence pool was full; more are dropped. */
-    private static final int MAX_REFUSED_PROPOSALS = 64;
-
     /** Maximum number of contradicting votes that are sent in answer to one status. */
     private static final int MAX_VOTES_PER_RESPONSE = 8;
 
@@ -41,8 +37,6 @@ final class EquivocationDetector {
     private Optional<EpochState> ended = Optional.empty();
     /** Whether evidence of a view that was not entered yet waits to be reported. */
     private boolean hasDeferred;
-    /** Number of invalid proposals that are kept because the evidence pool was full. */
-    private int refusedProposals;
     /** Offset of the next status into the dissent, if it does not fit into one status. */
     private int dissentOffset;
 
@@ -231,11 +225,6 @@ final class EquivocationDetector {
 
     /** Called when a view was entered: reports the deferred evidence of all views up to it. */
     void onEntered(EpochState epoch) {
-        if (refusedProposals > 0) {
-            refusedProposals = 0;
-            ended.ifPresent(this::retryRefused);
-            retryRefused(epoch);
-        }
         if (!hasDeferred) {
             return;
         }
@@ -249,32 +238,13 @@ final class EquivocationDetector {
         hasDeferred = true;
     }
 
-    private void retryRefused(EpochState epoch) {
-        for (ViewState state : List.copyOf(epoch.from(View.ZERO))) {
-            if (!isFuture(epoch, state)) {
-                state.takeLeaderEvidence().ifPresent(evidence -> accuseLeader(state, evidence));
-            }
-        }
-    }
-
-    /**
-     * Reports an invalid proposal. The pool takes only a few of each validator; if it refuses, the evidence is retried
-     * later.
-     */
-    private void accuseLeader(ViewState state, Evidence evidence) {
-        if (!effects.reportEvidence(evidence) && refusedProposals < MAX_REFUSED_PROPOSALS) {
-            refusedProposals++;
-            state.keepLeaderEvidence(evidence);
-        }
-    }
-
     private void reportDeferred(EpochState epoch) {
         for (ViewState state : List.copyOf(epoch.undecided())) {
             if (isFuture(epoch, state)) {
                 hasDeferred |= state.hasDeferredEvidence();
             } else if (state.takeDeferredEvidence()) {
                 state.tally().evidence().forEach(effects::reportEvidence);
-                state.takeLeaderEvidence().ifPresent(evidence -> accuseLeader(state, evidence));
+                state.takeLeaderEvidence().ifPresent(effects::reportEvidence);
             }
         }
     }
@@ -287,7 +257,7 @@ final class EquivocationDetector {
                 state.keepLeaderEvidence(evidence);
                 defer(state);
             } else {
-                accuseLeader(state, evidence);
+                effects.reportEvidence(evidence);
             }
         });
     }

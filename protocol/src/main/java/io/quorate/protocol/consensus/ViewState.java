@@ -182,7 +182,7 @@ final class ViewState {
         return wasDeferred;
     }
 
-    /** Keeps evidence of an invalid proposal for later: the view was not entered yet, or the evidence pool was full. */
+    /** Keeps evidence of an invalid proposal until its view is entered. */
     void keepLeaderEvidence(Evidence evidence) {
         leaderEvidence = Optional.of(evidence);
     }

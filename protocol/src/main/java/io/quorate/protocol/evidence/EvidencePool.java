@@ -21,17 +21,16 @@ import java.util.function.Predicate;
  * Holds verified evidence of offences that are not recorded on chain yet. For each {@link Offence}, the first evidence
  * that was received is kept.
  *
- * <p>Limits: {@link #QUOTA} invalid proposals for each validator and epoch, {@link #QUOTA} collusions for each epoch,
- * and {@link #CAPACITY} in all. When the pool is full, an equivocation replaces the newest invalid proposal, and a
- * collusion the newest evidence that is not a collusion; anything else is refused. The replica that found an invalid
- * proposal adds it again later: see consensus.md, Evidence. Not thread-safe.
+ * <p>Limits: {@link #MAX_COLLUSIONS} collusions for each epoch, and {@link #CAPACITY} pieces in all. When the pool is
+ * full, an equivocation replaces the newest invalid proposal, and a collusion the newest evidence that is not a
+ * collusion; anything else is refused. See consensus.md, Evidence. Not thread-safe.
  */
 public final class EvidencePool {
     /** Maximum number of pieces of evidence. */
     public static final int CAPACITY = 1_024;
 
-    /** Maximum number of invalid proposals per validator and epoch, and of collusions per epoch: they are large. */
-    public static final int QUOTA = 4;
+    /** Maximum number of collusions per epoch, because each holds two certificates. */
+    static final int MAX_COLLUSIONS = 4;
 
     /** Ticks between the turns of two replicas to submit the same evidence: 2 s. */
     static final int TURN_TICKS = 8;
@@ -88,13 +87,14 @@ public final class EvidencePool {
         return true;
     }
 
-    public boolean hasRoom(Evidence evidence) {
-        Offence incoming = Offence.of(evidence).get(0);
-        if (evidence.misbehaviour() != Misbehaviour.EQUIVOCATION
+    private boolean hasRoom(Evidence evidence) {
+        if (evidence.misbehaviour() == Misbehaviour.COLLUSION
                 && entries.keySet().stream()
-                                .filter(held -> incoming.isOfSameKind(held.get(0)))
+                                .map(held -> held.get(0))
+                                .filter(held -> held.misbehaviour() == Misbehaviour.COLLUSION
+                                        && held.epoch().equals(evidence.round().epoch()))
                                 .count()
-                        >= QUOTA) {
+                        >= MAX_COLLUSIONS) {
             return false;
         }
         return entries.size() < CAPACITY || victim(evidence.misbehaviour()).isPresent();

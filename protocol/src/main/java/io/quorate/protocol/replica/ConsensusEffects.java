@@ -380,7 +380,7 @@ final class ConsensusEffects implements Effects {
                         next,
                         List.copyOf(unarchived)));
         unarchived.clear();
-        pool.remove(block);
+        pool.remove(block, execution.results());
         next.ifPresent(this::begin);
         Round round = finalization
                 .map(Certificate::round)
@@ -434,14 +434,13 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public boolean reportEvidence(Evidence evidence) {
+    public void reportEvidence(Evidence evidence) {
         if (evidence instanceof Evidence.ConflictingVotes votes) {
             // network.md, Gossip: a vote that contradicts one held goes to all
             outbox.broadcast(new Message.VoteMessage(votes.first()));
             outbox.broadcast(new Message.VoteMessage(votes.second()));
         }
         evidenceGossip.add(evidence, Optional.empty(), state.get());
-        return !evidenceGossip.isRejectedAsFull(evidence);
     }
 
     @Override

@@ -86,11 +86,6 @@ final class EvidenceGossip {
         return true;
     }
 
-    /** Whether new evidence was refused because the pool is full. */
-    boolean isRejectedAsFull(Evidence evidence) {
-        return !knows(evidence) && !pool.hasRoom(evidence);
-    }
-
     /** Whether all offences that this evidence claims to prove are known. The evidence need not be verified. */
     boolean knows(Evidence evidence) {
         return Offence.of(evidence).stream().allMatch(offence -> pool.contains(offence) || offence.isIn(settled));

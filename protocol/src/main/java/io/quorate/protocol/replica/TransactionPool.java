@@ -21,6 +21,7 @@ import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Admits transactions to the mempool, and forwards them: to all peers at once, and later again to each new leader. */
@@ -318,8 +320,8 @@ final class TransactionPool {
                 .iterator();
     }
 
-    /** Removes the transactions of a final block. */
-    void remove(Block block) {
+    /** Removes the transactions of a block that was just committed, and evidence of the offences that it punished. */
+    void remove(Block block, List<TransactionResult> results) {
         List<TransactionId> ids =
                 block.transactions().stream().map(Transaction::id).toList();
         mempool.remove(ids);
@@ -327,6 +329,30 @@ final class TransactionPool {
         isolation.finalized(ids);
         // Expired transactions must not cause further blocks.
         expire(block.header().time());
+        // Only a penalty triggers this search, so that nobody can have pending evidence decoded again in every block.
+        if (IntStream.range(0, results.size())
+                .anyMatch(index -> results.get(index) instanceof TransactionResult.Ok
+                        && replicaPorts
+                                .application()
+                                .isAccusation(block.transactions().get(index)))) {
+            dropUselessEvidence(block.header().time());
+        }
+    }
+
+    private void dropUselessEvidence(BlockTime time) {
+        Application application = replicaPorts.application();
+        Set<TransactionId> useless = new LinkedHashSet<>();
+        for (Transaction transaction : pending()) {
+            if (application.isAccusation(transaction)
+                    && application
+                            .withhold(replicaPorts.store().state(), time, transaction)
+                            .isPresent()) {
+                useless.add(transaction.id());
+            }
+        }
+        mempool.remove(List.copyOf(useless));
+        own.keySet().removeAll(useless);
+        added.removeIf(one -> useless.contains(one.transaction().id()));
     }
 
     /** Removes a transaction that cannot be executed, and refuses it from now on. */

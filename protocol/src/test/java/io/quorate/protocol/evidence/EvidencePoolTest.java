@@ -82,7 +82,7 @@ class EvidencePoolTest {
     }
 
     @Test
-    void equivocationCountsOncePerEpochAndAnInvalidProposalOncePerRound() {
+    void eachKindOfFaultCountsOncePerValidatorAndEpoch() {
         Evidence first = equivocation(1, 1, 5);
         assertThat(pool.add(first)).isTrue();
         assertThat(pool.add(equivocation(1, 1, 6))).isFalse();
@@ -90,8 +90,8 @@ class EvidencePoolTest {
         assertThat(pool.add(equivocation(1, 2, 5))).isTrue();
         assertThat(pool.add(invalidProposal(1, 1, 5))).isTrue();
         assertThat(pool.add(invalidProposal(1, 1, 5))).isFalse();
-        assertThat(pool.add(invalidProposal(1, 1, 6))).isTrue();
-        assertThat(pool.all()).hasSize(5).startsWith(first);
+        assertThat(pool.add(invalidProposal(1, 1, 6))).isFalse();
+        assertThat(pool.all()).hasSize(4).startsWith(first);
     }
 
     @Test
@@ -120,15 +120,16 @@ class EvidencePoolTest {
         assertThat(pool.size()).isEqualTo(EvidencePool.CAPACITY);
         assertThat(pool.all())
                 .filteredOn(evidence -> evidence.misbehaviour() == Misbehaviour.COLLUSION)
-                .hasSize(EvidencePool.QUOTA);
+                .hasSize(EvidencePool.MAX_COLLUSIONS);
     }
 
     @Test
-    void invalidProposalsOfOneValidatorAreBounded() {
+    void oneInvalidProposalIsKeptForEachValidatorAndEpoch() {
         for (int view = 1; view < 100; view++) {
             pool.add(invalidProposal(1, 1, view));
         }
-        assertThat(pool.size()).isEqualTo(EvidencePool.QUOTA);
+        assertThat(pool.size()).isOne();
+        assertThat(pool.add(invalidProposal(1, 2, 1))).isTrue();
         assertThat(pool.add(invalidProposal(2, 1, 1))).isTrue();
         assertThat(pool.add(equivocation(1, 1, 1))).isTrue();
     }

@@ -421,12 +421,8 @@ class AccusationTest {
         }
     }
 
-    /**
-     * Each invalid proposal is punished, once per validator and round (validators.md), but the evidence pool holds
-     * only four per validator.
-     */
     @Test
-    void furtherInvalidProposalsAreReportedOnceThePoolHasRoom() {
+    void furtherInvalidProposalsOfTheEpochAreNeitherPooledNorRelayed() {
         Solo solo = replica(chain);
         int byzantine = chain.leader(1);
         List<Integer> led = IntStream.range(1, 60)
@@ -440,24 +436,26 @@ class AccusationTest {
             }
             solo.propose(TestChain.holding(chain.block(chain.root, view, 1_000 + view), List.of(), 5_001), view, 0);
         }
-        assertThat(views(sentEvidence(solo))).isEqualTo(led.subList(0, 4));
+        assertThat(views(sentEvidence(solo))).isEqualTo(led.subList(0, 1));
 
-        // The ledger has punished two of the offences, and a block has become final since.
-        sentEvidence(solo).stream()
-                .limit(2)
+        // The ledger has punished the offence, and a block has become final since.
+        sentEvidence(solo)
                 .forEach(evidence -> solo.store.put(LogApplication.punished(evidence), Optional.of(new byte[] {1})));
         long next = led.get(5) + 1L;
         Block good = chain.block(chain.root, next, 100_000);
         solo.clock = new BlockTime(100_000);
         solo.certify(nullifies(next - 1), 0, 1, 2, 3, 4).propose(good, next, 0);
         solo.certify(finalizes(next, 0, good), 0, 1, 2, 3, 4).fire(Timer.Tick.class);
-        assertThat(views(sentEvidence(solo)))
-                .as("no view has been entered since")
-                .hasSize(4);
 
-        solo.certify(nullifies(next + 1), 0, 1, 2, 3, 4);
-        assertThat(views(sentEvidence(solo))).isEqualTo(led);
-        assertThat(solo.replica().snapshot().evidence()).hasSize(4);
+        int later = IntStream.range((int) next + 1, 100)
+                .filter(view -> chain.leader(view) == byzantine)
+                .findFirst()
+                .orElseThrow();
+        solo.certify(nullifies(later - 1), 0, 1, 2, 3, 4);
+        solo.propose(TestChain.holding(chain.block(good, later, 100_001), List.of(), 5_001), later, next);
+
+        assertThat(views(sentEvidence(solo))).isEqualTo(led.subList(0, 1));
+        assertThat(solo.replica().snapshot().evidence()).isEmpty();
     }
 
     private static List<Integer> views(List<Evidence> evidence) {
@@ -680,6 +678,29 @@ class AccusationTest {
                 .hasSize(Application.MAX_ACCUSATIONS + 1)
                 .endsWith(last);
         assertThat(solo.cast()).as("valid").contains(notarizes(2, 0, block));
+    }
+
+    @Test
+    void aPenaltyRemovesThePendingTransactionsWithEvidenceOfTheSameOffence() {
+        Solo solo = new Solo(chain, chain.leader(2));
+        solo.start();
+        byte[] operation = new LogApplication().accusation(conflict(chain.leader(1)));
+        for (int i = 0; i < 20; i++) {
+            solo.step(new Input.Submitted(List.of(Verified.trusted(signed(TestChain.signer(60 + i), i, operation)))));
+        }
+        int[] others = IntStream.range(0, 7).filter(i -> i != solo.self).toArray();
+        solo.certify(nullifies(1), others);
+        Block block = solo.sent(Message.ProposalMessage.class).get(0).proposal().block();
+        Transaction another =
+                signed(TestChain.signer(90), 0, new LogApplication().accusation(conflict(chain.leader(3))));
+        solo.step(new Input.Submitted(List.of(Verified.trusted(another))));
+
+        solo.certify(finalizes(2, 0, block), others);
+
+        assertThat(block.transactions()).hasSize(Application.MAX_ACCUSATIONS);
+        assertThat(solo.replica().snapshot().pendingTransactions())
+                .as("the other offence")
+                .isOne();
     }
 
     private Transaction signed(Signer client, int salt, byte[] operation) {

@@ -109,6 +109,10 @@ class LogApplication implements Application {
 
     @Override
     public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
+        if (isAccusation(transaction)) {
+            byte[] operation = transaction.operations().get(0);
+            return refuse(last, time, StoredForms.evidence(Arrays.copyOfRange(operation, 1, operation.length)));
+        }
         return Arrays.equals(transaction.operations().get(0), SECRET) && time.equals(BlockTime.EPOCH)
                 ? Optional.of(new Refusal("TOO_EARLY", "nothing is final yet"))
                 : Optional.empty();

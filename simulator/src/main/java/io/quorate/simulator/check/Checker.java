@@ -483,7 +483,7 @@ public final class Checker {
         if (!verifies) {
             throw new Violation(Invariant.HONEST_ACCUSED, "evidence does not verify: " + evidence);
         }
-        // A pool keeps only some of the evidence of invalid proposals.
+        // An invalid proposal is neither pooled nor punished while its validator has no stake.
         if (evidence.misbehaviour() != Misbehaviour.INVALID_PROPOSAL) {
             Offence.of(evidence).forEach(offence -> prove(offence, evidence.toString()));
         }

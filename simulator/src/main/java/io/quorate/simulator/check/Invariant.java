@@ -30,8 +30,8 @@ public enum Invariant {
      * After a fork, evidence names validators with a third of the power, unless Byzantine validators have two thirds.
      */
     ACCOUNTABLE("the evidence of a fork implicates less than a third of the power", true),
-    /** Each proven fault is punished once. */
-    PUNISHED_ONCE("a fault is punished twice", true),
+    /** A validator is punished at most once for each epoch and kind of fault, and by no more than that epoch's share. */
+    PUNISHED_ONCE("a validator's penalties exceed their cap", true),
     /** Evidence that one honest validator holds reaches all others. */
     EVIDENCE_SPREADS("evidence did not reach an honest validator", false),
     /** Each proven fault is punished. */

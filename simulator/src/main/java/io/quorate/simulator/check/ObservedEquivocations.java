@@ -77,7 +77,7 @@ final class ObservedEquivocations {
                     .add(subject);
         }
         if (!contradicted.isEmpty()) {
-            Offence offence = new Offence(subject.round().epoch(), validator, Misbehaviour.EQUIVOCATION, View.ZERO);
+            Offence offence = new Offence(subject.round().epoch(), validator, Misbehaviour.EQUIVOCATION);
             ahead.merge(offence, subject.round(), (one, other) -> one.isAfter(other) ? other : one);
         }
         return contradicted;

@@ -76,8 +76,8 @@ final class ReplicaBounds {
             if (evidence.misbehaviour() == Misbehaviour.INVALID_PROPOSAL) {
                 Author author =
                         new Author(evidence.round().epoch(), evidence.accused().get(0));
-                if (invalid.merge(author, 1, Integer::sum) > EvidencePool.QUOTA) {
-                    return Optional.of("the pool exceeds its quota of invalid proposals for validator "
+                if (invalid.merge(author, 1, Integer::sum) > 1) {
+                    return Optional.of("the pool holds more than one invalid proposal of validator "
                             + author.validator() + " in epoch "
                             + evidence.round().epoch());
                 }

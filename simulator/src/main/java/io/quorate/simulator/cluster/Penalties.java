@@ -9,7 +9,6 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.View;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -26,7 +25,7 @@ final class Penalties {
     private Optional<BlockId> readAt = Optional.empty();
     private Set<Entry> entries = Collections.emptySet();
 
-    private record Entry(PublicKey key, Slash.Reason reason, Epoch epoch, View view) {}
+    private record Entry(PublicKey key, Slash.Reason reason, Epoch epoch) {}
 
     Penalties(MemoryBlockStore store, Function<Epoch, Optional<ValidatorSet>> sets) {
         this.sets = sets;
@@ -50,17 +49,16 @@ final class Penalties {
                 .map(set -> set.get(offence.validator()).key());
         return key.filter(accused -> read().contains(entry(accused, offence))
                         || (offence.misbehaviour() == Misbehaviour.EQUIVOCATION
-                                && read().contains(
-                                                new Entry(accused, Slash.Reason.COLLUSION, offence.epoch(), View.ZERO)))
+                                && read().contains(new Entry(accused, Slash.Reason.COLLUSION, offence.epoch())))
                         || hasNoStake(accused, offence))
                 .isPresent();
     }
 
     private static Entry entry(PublicKey key, Offence offence) {
         return switch (offence.misbehaviour()) {
-            case EQUIVOCATION -> new Entry(key, Slash.Reason.EQUIVOCATION, offence.epoch(), View.ZERO);
-            case INVALID_PROPOSAL -> new Entry(key, Slash.Reason.INVALID_PROPOSAL, offence.epoch(), offence.view());
-            case COLLUSION -> new Entry(key, Slash.Reason.COLLUSION, offence.epoch(), View.ZERO);
+            case EQUIVOCATION -> new Entry(key, Slash.Reason.EQUIVOCATION, offence.epoch());
+            case INVALID_PROPOSAL -> new Entry(key, Slash.Reason.INVALID_PROPOSAL, offence.epoch());
+            case COLLUSION -> new Entry(key, Slash.Reason.COLLUSION, offence.epoch());
         };
     }
 
@@ -78,13 +76,8 @@ final class Penalties {
         if (!head.equals(readAt)) {
             readAt = head;
             entries = all().stream()
-                    .map(slash -> new Entry(
-                            slash.key(),
-                            slash.reason(),
-                            slash.round().epoch(),
-                            slash.reason() == Slash.Reason.INVALID_PROPOSAL
-                                    ? slash.round().view()
-                                    : View.ZERO))
+                    .map(slash ->
+                            new Entry(slash.key(), slash.reason(), slash.round().epoch()))
                     .collect(Collectors.toCollection(LinkedHashSet::new));
         }
         return entries;

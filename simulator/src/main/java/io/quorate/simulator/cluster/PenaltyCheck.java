@@ -9,6 +9,7 @@ import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -97,7 +98,7 @@ final class PenaltyCheck {
                 .findFirst()
                 .flatMap(node -> world.checker()
                         .firstNotHeld(node.penalties()::has)
-                        // Includes invalid proposals, of which a pool keeps only some.
+                        // Includes invalid proposals, which the checker does not follow.
                         .or(() -> pooled.stream()
                                 .filter(offence -> !node.penalties().has(offence))
                                 .findFirst())
@@ -122,7 +123,7 @@ final class PenaltyCheck {
                         .orElse(false);
     }
 
-    /** Checks that no honest validator is punished, and each fault only once. */
+    /** Checks that no honest validator is punished, and others at most once for each epoch and kind of fault. */
     void check() {
         for (SimulatedNode node : world.honest()) {
             Set<String> faults = new TreeSet<>();
@@ -131,9 +132,7 @@ final class PenaltyCheck {
                 punished.add(validator);
                 world.checker()
                         .accused(node.validator(), validator, slash.round(), "a fault, and punishes it: " + slash);
-                String fault = slash.reason() == Slash.Reason.INVALID_PROPOSAL
-                        ? slash.reason() + " in " + slash.round()
-                        : slash.reason() + " in epoch " + slash.round().epoch();
+                String fault = slash.reason() + " in epoch " + slash.round().epoch();
                 if (!faults.add("node " + validator + ": " + fault)) {
                     throw new Violation(
                             Invariant.PUNISHED_ONCE, "node " + validator + " is punished twice for " + fault);
@@ -157,6 +156,10 @@ final class PenaltyCheck {
         if (share == 0 && slash.penalty().units() > 0) {
             throw new Violation(
                     Invariant.EPOCH_RULES, "node " + validator + " loses stake that its epoch does not take: " + slash);
+        }
+        if (slash.reason() != Slash.Reason.COLLUSION && exceedsShare(node, slash, share)) {
+            throw new Violation(
+                    Invariant.PUNISHED_ONCE, "node " + validator + " loses more than its epoch allows: " + slash);
         }
         if (share > 0 && slash.penalty().units() < 1 && slash.left().units() > 0) {
             throw new Violation(Invariant.PUNISHED, "node " + validator + " got a penalty of zero: " + slash);
@@ -182,5 +185,14 @@ final class PenaltyCheck {
             }
             epoch = epoch.next();
         }
+    }
+
+    /** Whether a penalty is more than a share, rounded up, of the validator's power in the epoch of the fault. */
+    private static boolean exceedsShare(SimulatedNode node, Slash slash, int share) {
+        ValidatorSet set = node.set(slash.round().epoch()).orElseThrow();
+        long power = set.get(set.indexOf(slash.key()).orElseThrow()).power().units();
+        BigInteger oneLess =
+                BigInteger.valueOf(slash.penalty().units() - 1).multiply(BigInteger.valueOf(Staking.WHOLE));
+        return oneLess.compareTo(BigInteger.valueOf(power).multiply(BigInteger.valueOf(share))) >= 0;
     }
 }

@@ -267,8 +267,7 @@ class CheckerTest {
         assertThat(firstMissing()).isEmpty();
 
         heard(notarizes(5, 2));
-        assertThat(firstMissing())
-                .contains(new Offence(Epoch.ZERO.next(), INDEX, Misbehaviour.EQUIVOCATION, View.ZERO));
+        assertThat(firstMissing()).contains(new Offence(Epoch.ZERO.next(), INDEX, Misbehaviour.EQUIVOCATION));
         assertThat(checker.firstNotHeld(offence -> true)).isEmpty();
     }
 

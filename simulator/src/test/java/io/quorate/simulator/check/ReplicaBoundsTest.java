@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.protocol.evidence.EvidencePool;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -87,8 +86,7 @@ class ReplicaBoundsTest {
 
     @Test
     void reachingTheBoundsIsAllowed() {
-        assertThat(isBroken(10, 1 << 20, 1_024, invalid(EvidencePool.QUOTA), view(69, 2)))
-                .isFalse();
+        assertThat(isBroken(10, 1 << 20, 1_024, invalid(1), view(69, 2))).isFalse();
     }
 
     @Test
@@ -104,8 +102,7 @@ class ReplicaBoundsTest {
 
     @Test
     void tooMuchEvidenceOfOneValidatorIsFound() {
-        assertThat(isBroken(0, 0, 0, invalid(EvidencePool.QUOTA + 1), view(5, 0)))
-                .isTrue();
+        assertThat(isBroken(0, 0, 0, invalid(2), view(5, 0))).isTrue();
     }
 
     @Test

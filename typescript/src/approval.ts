@@ -12,7 +12,7 @@ import { verifyAnyReceipt } from "./receipt/verify.js";
 export interface Approval {
   readonly topic: string;
   readonly value: string;
-  /** The electors that voted for the value. Empty if the decision is pruned. */
+  /** The electors with weight that voted for the value. Empty if the decision is pruned. */
   readonly approvers: string[];
   readonly block: Header;
 }
@@ -44,7 +44,8 @@ export function requireApproval(
   demand("result", result !== undefined, "it closed without a result");
   demand("result", result === value, `it is decided for ${JSON.stringify(result)}, not ${JSON.stringify(value)}`);
 
-  const inFavour = ballots.filter((ballot) => ballot.counted && ballot.value === value);
+  // A vote without weight adds nothing to the result, so it neither approves nor can its key be a veto.
+  const inFavour = ballots.filter((ballot) => ballot.counted && ballot.value === value && ballot.weight > 0n);
   if (policy.keys) {
     demand("keys", !pruned, "its votes are pruned: use a receipt from before that");
     for (const ballot of inFavour) {

@@ -51,8 +51,10 @@ function statusAt({ closing, rules, count }: Decision, time: bigint): Status {
 function statusAfterDeadline(rules: Decision_Rules, count?: Decision_Count): Status {
   const leading = count?.leading?.weight ?? 0n;
   switch (rules.quorum) {
-    case QuorumKind.PLURALITY:
-      return (count?.votes ?? 0) > rules.totalInstances / 2 ? Status.DECIDED : Status.EXPIRED;
+    case QuorumKind.PLURALITY: {
+      const votes = count ? count.votes - count.weightlessVotes : 0;
+      return votes > (rules.totalInstances - rules.weightlessInstances) / 2 ? Status.DECIDED : Status.EXPIRED;
+    }
     case QuorumKind.GROUPS:
       return leading >= rules.requiredGroups ? Status.DECIDED : Status.EXPIRED;
     default: {

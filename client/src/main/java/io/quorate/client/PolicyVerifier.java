@@ -119,9 +119,11 @@ public final class PolicyVerifier {
                     Demand.KEYS,
                     "its votes were pruned, so their keys cannot be checked: use a receipt from before the pruning");
         }
-        // Votes for other values add nothing to the result, so a wrong key among them is no veto.
+        // Votes for other values and votes without weight add nothing to the result, so a wrong key among them is no
+        // veto.
         return decision.votes().stream()
-                .filter(vote -> vote.value().equals(expected) && !policy.accepts(vote.instance(), vote.key()))
+                .filter(vote -> vote.value().equals(expected) && vote.weight() > 0)
+                .filter(vote -> !policy.accepts(vote.instance(), vote.key()))
                 .findFirst()
                 .<Approval>map(vote -> new Approval.NotMet(
                         proof,

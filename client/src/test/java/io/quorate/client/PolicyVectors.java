@@ -54,6 +54,7 @@ final class PolicyVectors {
         majority();
         otherRules();
         deadlines();
+        weights();
         members();
     }
 
@@ -146,6 +147,21 @@ final class PolicyVectors {
         add("decided at the deadline, and no block has closed it", policy, "approved", at(end.millis()));
         chain.ledger.pause(Duration.ofMinutes(1));
         add("a wrong key committed, and never revealed", policy + keys("cleo", "other"), "approved");
+    }
+
+    /** Ann and Zoe have no stake, and the account of Alice has. */
+    private void weights() {
+        String policy = "'electors':['ann','Zoe','staked'],'quorum':'majority','weighting':'stake'";
+        Signer staked = ALICE.account().signer();
+        chain.send(staked, new RegisterInstance("staked"));
+        open("weighted", policy, BallotRule.withoutDeadline());
+        vote("ann", "approve");
+        vote("Zoe", "approve");
+        unmet("only electors without weight have voted", policy, "closed");
+        chain.send(staked, new CastVote("staked", topic, "approve", Optional.empty()));
+        add("the only elector with weight has voted", policy, "approved");
+        add("a wrong key voted for, without weight", policy + keys("ann", "other"), "approved");
+        unmet("a wrong key voted for, with weight", policy + keys("staked", "other"), "keys");
     }
 
     /** The present state under a later header, as when more deadlines pass than one block handles. */

@@ -161,11 +161,12 @@ class LedgerTableTest {
             String heavy = instanceOf(HEAVY);
             String validator = instanceOf(account(ALICE));
 
-            ledger().fails("NO_WEIGHT", ledger().newAccount(), List.of(open(topic, Weighting.STAKE, one, seven)));
-            ledger().succeed(ledger().newAccount(), open(topic, Weighting.STAKE, seven, heavy, validator));
+            ledger().fails("NO_WEIGHT", ledger().newAccount(), List.of(open(topic, Weighting.STAKE, one)));
+            ledger().succeed(ledger().newAccount(), open(topic, Weighting.STAKE, one, seven, heavy, validator));
 
             assertThat(weights(topic))
-                    .containsExactlyInAnyOrderEntriesOf(Map.of(seven, 7L, heavy, HEAVY_WEIGHT, validator, 100L));
+                    .containsExactlyInAnyOrderEntriesOf(
+                            Map.of(one, 0L, seven, 7L, heavy, HEAVY_WEIGHT, validator, 100L));
         }
 
         @Test

@@ -181,11 +181,14 @@ final class LedgerModel {
                     codes.add(FailureCode.NOT_REGISTERED);
                 }
             }
-            if (weights.containsValue(BigInteger.ZERO)) {
+            List<String> weighted = weights.keySet().stream()
+                    .filter(instance -> weights.get(instance).signum() > 0)
+                    .toList();
+            if (weighted.isEmpty()) {
                 codes.add(FailureCode.NO_WEIGHT);
             }
             if (rules.weighting() != Weighting.EQUAL
-                    && weights.keySet().stream().map(instances::get).distinct().count() < weights.size()) {
+                    && weighted.stream().map(instances::get).distinct().count() < weighted.size()) {
                 codes.add(FailureCode.SHARED_WEIGHT);
             }
         }

@@ -123,7 +123,10 @@ record TopicModel(
 
     private boolean isDecidedBy(List<Act> votes) {
         if (rules.quorum() == QuorumKind.PLURALITY) {
-            return 2 * votes.size() > rules.electorate().size();
+            long weightless =
+                    weights.values().stream().filter(BigInteger.ZERO::equals).count();
+            return 2 * votes.stream().filter(act -> weightOf(act).signum() > 0).count()
+                    > rules.electorate().size() - weightless;
         }
         if (rules.electorate() instanceof Electorate.Grouped grouped) {
             return votes.stream().anyMatch(act -> groupsFor(grouped, act.value(), votes, false) >= grouped.required());

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WeightingTest {
     private static final PublicKey ALICE = LedgerTestChain.key("alice account");
     private static final PublicKey BOB = LedgerTestChain.key("bob account");
+    private static final PublicKey NOBODY = LedgerTestChain.key("nobody");
 
     private static DecisionRules rules(QuorumKind quorum, Weighting weighting, String... ids) {
         return new DecisionRules(listed(ids), quorum, weighting, BallotRule.withoutDeadline());
@@ -175,12 +176,54 @@ class WeightingTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STAKE", "EFFECTIVE"})
-    void aListWithAnElectorWithoutWeightIsRefused(Weighting weighting) {
-        LedgerTestChain chain = chain(5, 2, 3);
-        chain.succeed(LedgerTestChain.key("nobody"), new RegisterInstance("nobody"));
+    void anElectorWithoutWeightIsListedWithWeightZero(Weighting weighting) {
+        LedgerTestChain chain = chainWithWeightless();
 
-        assertThat(chain.fail(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "alice", "nobody"))))
+        chain.succeed(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "alice", "n1", "n2")));
+
+        assertThat(view(chain).electors())
+                .as("two instances of one key share no weight if it has none")
+                .containsExactly(new Elector("alice", 5), new Elector("n1", 0), new Elector("n2", 0));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STAKE", "EFFECTIVE"})
+    void aListWithoutAnyWeightIsRefused(Weighting weighting) {
+        assertThat(chainWithWeightless()
+                        .fail(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "n1", "n2"))))
                 .isEqualTo(FailureCode.NO_WEIGHT);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PLURALITY", "MAJORITY", "SUPERMAJORITY"})
+    void votesWithoutWeightAreRecordedButDecideNothing(QuorumKind quorum) {
+        LedgerTestChain chain = chainWithWeightless();
+        chain.succeed(BEN, new OpenDecision("t", rules(quorum, Weighting.STAKE, "alice", "n1", "n2", "n3")));
+
+        for (String instance : List.of("n1", "n2", "n3")) {
+            assertThat(vote(chain, NOBODY, instance, "x")).isEqualTo(Status.OPEN);
+        }
+
+        assertThat(vote(chain, ALICE, "alice", "y")).isEqualTo(Status.DECIDED);
+        assertThat(view(chain).result()).contains("y");
+        assertThat(view(chain).tally()).containsExactly(new Tally("x", 0), new Tally("y", 5));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PLURALITY", "MAJORITY", "SUPERMAJORITY"})
+    void electorsWithoutWeightCannotBlockAResultByAbstaining(QuorumKind quorum) {
+        LedgerTestChain chain = chainWithWeightless();
+        chain.succeed(BEN, new OpenDecision("t", rules(quorum, Weighting.STAKE, "alice", "bob", "n1", "n2", "n3")));
+
+        assertThat(vote(chain, BOB, "bob", "x")).isEqualTo(Status.OPEN);
+        assertThat(vote(chain, ALICE, "alice", "x")).isEqualTo(Status.DECIDED);
+    }
+
+    /** Alice weighs 5 and Bob 2. The instances n1, n2 and n3 have no weight. */
+    private static LedgerTestChain chainWithWeightless() {
+        LedgerTestChain chain = chain(5, 2, 3);
+        List.of("n1", "n2", "n3").forEach(instance -> chain.succeed(NOBODY, new RegisterInstance(instance)));
+        return chain;
     }
 
     @ParameterizedTest
@@ -211,13 +254,14 @@ class WeightingTest {
 
         chain.accuse(chain.equivocation("d", new Epoch(1), 7));
         chain.succeed("a", new OpenDecision("after", rules(QuorumKind.PLURALITY, Weighting.STAKE, "ia", "id")));
-        String jailed = chain.fail(
-                "a", new OpenDecision("jailed", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "id")));
+        chain.succeed("a", new OpenDecision("jailed", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "id")));
 
         assertThat(weights(chain, "before")).containsExactly(1_000L, 1_000L);
         assertThat(weights(chain, "ready")).containsExactly(1_000L, 1_000L);
         assertThat(weights(chain, "after")).as("a twentieth was slashed").containsExactly(1_000L, 950L);
-        assertThat(jailed).as("a jailed validator has no weight").isEqualTo("NO_WEIGHT");
+        assertThat(weights(chain, "jailed"))
+                .as("a jailed validator has no weight")
+                .containsExactly(1_000L, 0L);
     }
 
     @Test

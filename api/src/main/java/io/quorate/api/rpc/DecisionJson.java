@@ -128,7 +128,7 @@ public record DecisionJson(
             String quorum,
 
             @Doc(
-                    "for a plurality, the number of votes; for a majority or supermajority, the weight behind one value; for"
+                    "for a plurality, the number of votes with weight; for a majority or supermajority, the weight behind one value; for"
                             + " groups, the number of groups that count for one value")
             long required,
 

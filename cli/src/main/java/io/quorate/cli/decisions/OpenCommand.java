@@ -94,7 +94,7 @@ public final class OpenCommand extends ClientCommand<Changed> {
             names = "--quorum",
             paramLabel = "majority|supermajority|plurality",
             description =
-                    "What one value needs: more than half of the weight (default), two thirds of it, or only the lead once more than half of the instances have voted.")
+                    "What one value needs: more than half of the weight (default), two thirds of it, or only the lead once more than half of the instances with weight have voted.")
     private Optional<String> quorum = Optional.empty();
 
     @Option(

@@ -139,7 +139,7 @@ public final class DecisionText {
         }
         String kind = rules.quorum().equals("plurality")
                 ? "plurality: the leading value once " + required + " of " + rules.totalInstances()
-                        + " instances have voted"
+                        + " instances have voted" + (rules.weighting().equals("equal") ? "" : " with weight")
                 : rules.quorum() + ": weight " + required + " of " + rules.totalWeight() + " for one value";
         return kind + "; weights: " + rules.weighting();
     }

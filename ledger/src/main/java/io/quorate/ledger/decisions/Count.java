@@ -8,11 +8,12 @@ import java.util.Optional;
  *
  * @param ballots number of votes cast or committed
  * @param votes number of votes that count: cast or revealed
+ * @param weightless how many of these votes are of electors with weight 0
  * @param weight total weight of the votes that count; of a quorum of groups, how often a group began to count for a value
  * @param leading the value with the most weight, of equal ones the first to reach it; empty before the first vote
  */
-public record Count(int ballots, int votes, long weight, Optional<Leading> leading) {
-    static final Count NONE = new Count(0, 0, 0, Optional.empty());
+public record Count(int ballots, int votes, int weightless, long weight, Optional<Leading> leading) {
+    static final Count NONE = new Count(0, 0, 0, 0, Optional.empty());
 
     /** The leading value and its tally. */
     public record Leading(String value, Tally tally) {}
@@ -52,7 +53,7 @@ public record Count(int ballots, int votes, long weight, Optional<Leading> leadi
 
     /** Adds a ballot. It counts once it is cast or revealed. */
     Count committing() {
-        return new Count(ballots + 1, votes, weight, leading);
+        return new Count(ballots + 1, votes, weightless, weight, leading);
     }
 
     /**
@@ -68,13 +69,19 @@ public record Count(int ballots, int votes, long weight, Optional<Leading> leadi
         return new Count(
                 ballots,
                 votes + 1,
+                weightless,
                 Math.addExact(weight, more),
                 leads ? Optional.of(new Leading(value, tally)) : leading);
     }
 
+    /** Notes that the vote that was counted last is of an elector with weight 0. */
+    Count withWeightlessVote() {
+        return new Count(ballots, votes, weightless + 1, weight, leading);
+    }
+
     /** The same without the leading value, to save space once the value is irrelevant. */
     Count withoutLeader() {
-        return new Count(ballots, votes, weight, Optional.empty());
+        return new Count(ballots, votes, weightless, weight, Optional.empty());
     }
 
     /** Whether the leading value reached its weight with the ballot of this number. */
@@ -86,6 +93,7 @@ public record Count(int ballots, int votes, long weight, Optional<Leading> leadi
         QuorumProto.Decision.Count.Builder out = QuorumProto.Decision.Count.newBuilder()
                 .setBallots(ballots)
                 .setVotes(votes)
+                .setWeightlessVotes(weightless)
                 .setWeight(weight);
         leading.ifPresent(ahead ->
                 out.setLeadingValue(ahead.value()).setLeading(ahead.tally().toProto()));
@@ -96,6 +104,7 @@ public record Count(int ballots, int votes, long weight, Optional<Leading> leadi
         return new Count(
                 stored.getBallots(),
                 stored.getVotes(),
+                stored.getWeightlessVotes(),
                 stored.getWeight(),
                 stored.hasLeadingValue()
                         ? Optional.of(new Leading(stored.getLeadingValue(), Tally.of(stored.getLeading())))

@@ -132,8 +132,8 @@ public record Decision(
 
     private boolean hasQuorum() {
         return switch (rules.quorum()) {
-            // ledger.md, Decisions: as soon as the quorum (counted in instances) has voted
-            case PLURALITY -> count.votes() >= rules.required();
+            // ledger.md, Decisions: as soon as the quorum, counted in instances with weight, has voted
+            case PLURALITY -> count.votes() - count.weightless() >= rules.required();
             case MAJORITY, SUPERMAJORITY, GROUPS -> leadingWeight() >= rules.required();
         };
     }

@@ -32,10 +32,9 @@ public record DecisionWriter(Store store) {
      * @param electors none for an open electorate
      */
     public Decision open(String topic, DecisionRules rules, List<Elector> electors, Opening opening) {
-        long weight = electors.stream().mapToLong(Elector::weight).reduce(0, Math::addExact);
         Rules.Electors summary = electors.isEmpty()
                 ? Rules.Electors.first(rules.electorate().size())
-                : Rules.Electors.listed(rules.electorate(), weight);
+                : Rules.Electors.listed(rules.electorate(), electors);
         Decision decision = Decision.opened(topic, Rules.of(rules, summary), opening);
         if (!electors.isEmpty()) {
             List<QuorumProto.Elector> stored =
@@ -68,7 +67,7 @@ public record DecisionWriter(Store store) {
                 elector,
                 key,
                 QuorumProto.Ballot.newBuilder().setValue(value).setCounted(origin));
-        return tally(after, value, weight, decision.count().ballots());
+        return tally(after, value, elector.weight(), weight, decision.count().ballots());
     }
 
     /** Adds the first commitment of an elector to a secret ballot. */
@@ -89,7 +88,7 @@ public record DecisionWriter(Store store) {
                 BALLOTS,
                 Decisions.key(decision, ballot.getInstance()),
                 ballot.toBuilder().setValue(value).setCounted(origin).build());
-        return tally(decision, value, ballot.getWeight(), ballot.getNumber());
+        return tally(decision, value, ballot.getWeight(), ballot.getWeight(), ballot.getNumber());
     }
 
     /** The final status, if the votes so far settle it whatever the remaining votes are. */
@@ -132,8 +131,12 @@ public record DecisionWriter(Store store) {
         return decision.withBallotOf(elector.instance());
     }
 
-    /** The decision holds the leading value's tally, so a vote for that value changes no further entry. */
-    private Decision tally(Decision decision, String value, long weight, int number) {
+    /**
+     * The decision holds the leading value's tally, so a vote for that value changes no further entry.
+     *
+     * @param weight what the vote adds to the tally; with groups, that is not the weight of its elector
+     */
+    private Decision tally(Decision decision, String value, long electorWeight, long weight, int number) {
         Optional<Count.Leading> leader = decision.count().leading();
         Optional<Count.Leading> rival =
                 leader.filter(leading -> !leading.value().equals(value));
@@ -146,7 +149,8 @@ public record DecisionWriter(Store store) {
                         TALLIES,
                         Decisions.tallyKey(decision, behind.value()),
                         behind.tally().toProto()));
-        return decision.with(decision.count().revealing(value, after, weight));
+        Count count = decision.count().revealing(value, after, weight);
+        return decision.with(electorWeight == 0 ? count.withWeightlessVote() : count);
     }
 
     /** Returns 1 if the elector's group begins to count for the value by this vote, otherwise 0. */

@@ -5,7 +5,7 @@ import io.quorate.ledger.proto.QuorumProto;
 /**
  * A listed instance that may vote on a decision.
  *
- * @param weight the weight of its vote, fixed when the decision opened
+ * @param weight the weight of its vote, fixed when the decision opened; it may be 0
  * @param group the number of its group, from 1; 0 if there are no groups
  */
 public record Elector(String instance, long weight, int group) {

@@ -4,7 +4,7 @@ import io.quorate.ledger.proto.QuorumProto;
 
 /** The condition for a result. */
 public enum QuorumKind {
-    /** More than half of the instances have voted: the value with the most weight wins, however little that is. */
+    /** More than half of the instances with weight have voted: the heaviest value wins, however light it is. */
     PLURALITY,
     /** One value has more than half of the electorate's weight: it wins. */
     MAJORITY,

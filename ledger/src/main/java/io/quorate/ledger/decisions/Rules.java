@@ -33,20 +33,25 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
      * Who may vote.
      *
      * @param size number of instances
+     * @param weightless how many of them have weight 0
      * @param weight their total weight, 1 to {@link #MAX_WEIGHT}
      * @param list the hash of the listed ids, as quorum.proto defines it; empty for an open electorate
      * @param groups the rule for groups, if there are any
      */
-    public record Electors(int size, long weight, Optional<Hash> list, Optional<Groups> groups) {
+    public record Electors(int size, int weightless, long weight, Optional<Hash> list, Optional<Groups> groups) {
         public Electors {
             if (!Electorate.isSize(size) || weight < 1 || weight > MAX_WEIGHT) {
                 throw new IllegalArgumentException("no electorate has the size " + size + " and the weight " + weight);
             }
+            if (weightless < 0 || weightless >= size) {
+                throw new IllegalArgumentException(
+                        "an electorate of " + size + " cannot have " + weightless + " electors without weight");
+            }
         }
 
-        /** An open electorate, or a list without groups. */
+        /** An open electorate, or a list without groups in which every instance has weight. */
         Electors(int size, long weight, Optional<Hash> list) {
-            this(size, weight, list, Optional.empty());
+            this(size, 0, weight, list, Optional.empty());
         }
 
         /** An open electorate. Each instance has weight 1. */
@@ -54,9 +59,13 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
             return new Electors(total, total, Optional.empty());
         }
 
-        /** A list of instances, or groups of them, with their total weight. */
-        static Electors listed(Electorate electorate, long weight) {
-            return new Electors(electorate.size(), weight, Optional.of(hashOf(electorate)), Groups.of(electorate));
+        /** A list of instances, or groups of them, with their weights. */
+        static Electors listed(Electorate electorate, List<Elector> electors) {
+            int weightless = (int)
+                    electors.stream().filter(elector -> elector.weight() == 0).count();
+            long weight = electors.stream().mapToLong(Elector::weight).reduce(0, Math::addExact);
+            return new Electors(
+                    electorate.size(), weightless, weight, Optional.of(hashOf(electorate)), Groups.of(electorate));
         }
     }
 
@@ -91,13 +100,13 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
     }
 
     /**
-     * The threshold for a result: for a plurality, the number of instances that have to vote; for a majority or
-     * supermajority, the weight that one value needs; for groups, the number of groups that one value needs.
+     * The threshold for a result: for a plurality, the number of instances with weight that have to vote; for a
+     * majority or supermajority, the weight that one value needs; for groups, the number of groups that one value needs.
      */
     public long required() {
         // ledger.md, Decisions
         return switch (quorum) {
-            case PLURALITY -> electors.size() / 2 + 1;
+            case PLURALITY -> (electors.size() - electors.weightless()) / 2 + 1;
             case MAJORITY -> electors.weight() / 2 + 1;
             // The smallest w with 3w >= 2W, computed without a product that could overflow.
             case SUPERMAJORITY -> electors.weight() - electors.weight() / 3;
@@ -141,6 +150,7 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
     QuorumProto.Decision.Rules toProto() {
         QuorumProto.Decision.Rules.Builder out = QuorumProto.Decision.Rules.newBuilder()
                 .setTotalInstances(electors.size())
+                .setWeightlessInstances(electors.weightless())
                 .setTotalWeight(electors.weight())
                 .setQuorum(quorum.toProto())
                 .setWeighting(weighting.toProto())
@@ -156,6 +166,7 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
     static Rules of(QuorumProto.Decision.Rules stored) {
         Electors electors = new Electors(
                 stored.getTotalInstances(),
+                stored.getWeightlessInstances(),
                 stored.getTotalWeight(),
                 stored.hasElectorateHash()
                         ? Optional.of(Hash.of(stored.getElectorateHash().toByteArray()))

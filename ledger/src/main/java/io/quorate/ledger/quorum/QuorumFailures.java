@@ -52,7 +52,7 @@ public final class QuorumFailures {
             reason("TOO_EARLY", 2, "votes are revealed from the deadline of commits on");
     public static final FailureReason TOO_LATE = reason("TOO_LATE", 0, "the deadline of commits has passed");
     public static final FailureReason NO_WEIGHT =
-            reason("NO_WEIGHT", 0, "instance {} has no weight: leave it out, or weigh the votes equally");
+            reason("NO_WEIGHT", 0, "no elector has any weight: list one that has, or weigh the votes equally");
     public static final FailureReason SHARED_WEIGHT =
             reason("SHARED_WEIGHT", 0, "instances {} and {} would count the same stake twice: list only one of them");
     public static final FailureReason NOT_IN_ELECTORATE =

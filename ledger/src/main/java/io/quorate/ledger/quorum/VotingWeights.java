@@ -88,13 +88,14 @@ final class VotingWeights {
     }
 
     private static void check(List<Share> shares) {
-        for (Share share : shares) {
-            if (share.weight() == 0) {
-                throw QuorumFailures.NO_WEIGHT.reject(share.instance());
-            }
+        // ledger.md, Weights: an elector without weight must not be able to block the opening
+        List<Share> weighted =
+                shares.stream().filter(share -> share.weight() > 0).toList();
+        if (weighted.isEmpty()) {
+            throw QuorumFailures.NO_WEIGHT.reject();
         }
         Map<String, String> counted = new TreeMap<>();
-        for (Share share : shares) {
+        for (Share share : weighted) {
             String earlier = counted.put(share.holder(), share.instance());
             if (earlier != null) {
                 throw QuorumFailures.SHARED_WEIGHT.reject(earlier, share.instance());

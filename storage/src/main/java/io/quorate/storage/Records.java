@@ -28,6 +28,14 @@ public final class Records {
         return ByteBuffer.allocate(Long.BYTES).putLong(epoch.number()).array();
     }
 
+    /** The key of an epoch's proof. It follows that of the epoch's start. */
+    public static byte[] proofKey(Epoch epoch) {
+        return ByteBuffer.allocate(Long.BYTES + 1)
+                .putLong(epoch.number())
+                .put((byte) 1)
+                .array();
+    }
+
     /** A lower bound for the keys of certificates from this round on. It is greater than all keys of earlier rounds. */
     public static byte[] key(Round round) {
         return ByteBuffer.allocate(2 * Long.BYTES)

@@ -1,5 +1,6 @@
 package io.quorate.node.memory;
 
+import io.quorate.protocol.consensus.BlockMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -65,6 +66,16 @@ public record MemoryBudget(long total) {
     /** The store's caches and write buffers, outside the heap. Up to half of this is direct memory. */
     public long store() {
         return total * 30 / 100;
+    }
+
+    /** The part of {@link #store} for a snapshot that is being restored, which may happen while the node runs. */
+    public long restorer() {
+        return scale(48L << 20, 8L << 20);
+    }
+
+    /** The part of the heap for blocks that are not final. */
+    public BlockMemory blocks() {
+        return new BlockMemory(scale(BlockMemory.FULL.bytes(), BlockMemory.MINIMUM.bytes()));
     }
 
     /** The direct memory of sockets. */

@@ -46,8 +46,11 @@ final class StoreOpener implements AutoCloseable {
     }
 
     private Optional<RocksBlockStore> read() {
-        return RocksBlockStore.findReadOnly(
-                base, genesis.chain(), RocksLimits.within(config.memory().store()));
+        return RocksBlockStore.findReadOnly(base, genesis.chain(), limits());
+    }
+
+    private RocksLimits limits() {
+        return RocksLimits.within(config.memory().store() - config.memory().restorer());
     }
 
     void check() {
@@ -95,8 +98,7 @@ final class StoreOpener implements AutoCloseable {
         Optional<RocksBlockStore> checked = stored;
         stored = Optional.empty();
         checked.flatMap(RocksBlockStore::treeDamage).ifPresent(StoreOpener::logRebuild);
-        RocksBlockStore store = RocksBlockStore.open(
-                base, genesis.chain(), RocksLimits.within(config.memory().store()), checked);
+        RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), limits(), checked);
         store.onTreeRebuild(StoreOpener::logRebuild);
         return store;
     }

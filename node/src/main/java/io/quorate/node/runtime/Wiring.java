@@ -147,6 +147,7 @@ final class Wiring {
                 scheme,
                 loaded,
                 base,
+                config.memory(),
                 keys.validator()::holds);
         this.store = resources.add(opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, limits)));
         FileSigningJournal journal =
@@ -263,6 +264,7 @@ final class Wiring {
                 List.of(certified, verifierPool, transactionIntake, backlog, finalityWaiters, termination));
         ReplicaConfig replicaConfig = new ReplicaConfig(genesis, mempool)
                 .withDoppelgangerCheck(config.voting().doppelgangerCheck())
+                .withBlockMemory(config.memory().blocks())
                 .haltingAt(config.voting().haltHeight());
         ReplicaPorts replicaPorts = new ReplicaPorts(
                 rateLimiter,

@@ -116,7 +116,7 @@ public final class ChainRestart implements AutoCloseable {
         Genesis draft = GenesisFile.parse(
                 GenesisFile.write(successor(old.chain(), sorted, parameters, Hash.ZERO)), "the new genesis");
         try (BasePath base = BasePath.open(scratch.resolve("new"));
-                StoreRestorer restorer = StoreRestorer.open(base, draft.chain())) {
+                StoreRestorer restorer = new StagingDirectory(base, draft.chain()).open()) {
             return GenesisFile.write(successor(draft.chain(), sorted, parameters, inherit(draft, restorer)));
         }
     }
@@ -152,7 +152,7 @@ public final class ChainRestart implements AutoCloseable {
                     + "): plan and apply with the highest snapshot that anybody has");
         }
         try (BasePath base = BasePath.open(scratch.resolve("new"));
-                StoreRestorer restorer = StoreRestorer.open(base, genesis.chain())) {
+                StoreRestorer restorer = new StagingDirectory(base, genesis.chain()).open()) {
             if (!genesis.equals(
                     successor(genesis.chain(), genesis.members(), parameters, inherit(genesis, restorer)))) {
                 throw OperatorException.failure(

@@ -58,7 +58,7 @@ public final class SnapshotFile {
     /**
      * Writes the state after the newest block of a store to a new file.
      *
-     * @param trusted a block from which the file is to be verifiable, besides genesis
+     * @param trusted a block from which the file is to be verifiable. Without one, it must be verifiable from genesis
      * @return the header of that block
      * @throws StorageException if the block can't be proven yet
      * @throws IOException if the file exists, or can't be written; then it is incomplete
@@ -73,10 +73,12 @@ public final class SnapshotFile {
                     + "older snapshot");
         }
         SnapshotProver prover = new SnapshotProver(store, genesis);
-        Offer offer = prover.offer(head.block())
-                .orElseThrow(() -> new StorageException("the validators changed too often to prove block "
-                        + header.height() + " from genesis in one file"));
-        Reply proof = prover.prove(offer, trusted.map(Pin::height));
+        SnapshotProver.Prepared prepared = prover.prepare(head.block());
+        if (!prepared.fromGenesis() && trusted.isEmpty()) {
+            throw new StorageException("this node cannot prove block " + header.height()
+                    + " from genesis in one file: give a recent block that the receiver trusts as --trusted HEIGHT:ID");
+        }
+        Reply proof = prover.prove(prepared.offer(), trusted.map(Pin::height));
         if (trusted.isPresent()) {
             new SnapshotVerifier(genesis, Chains.votes(genesis), Optional.empty(), trusted)
                     .verify(proof, header.time())
@@ -189,6 +191,8 @@ public final class SnapshotFile {
     private static String advice(SnapshotVerifier.Problem problem, SnapshotVerifier verifier) {
         return switch (problem) {
             case INVALID -> DOWNLOAD_ADVICE;
+            case NEEDS_TRUSTED ->
+                "get the id of that block from operators that you trust, and give it as --trusted HEIGHT:ID";
             case OLDER -> "using it would undo final blocks: export a snapshot from a node that has the trusted block";
             case CONFLICTING -> "one of them is on a fork: see quorate forensics";
             case UNLINKED ->

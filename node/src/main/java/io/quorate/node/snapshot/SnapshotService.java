@@ -9,6 +9,7 @@ import io.quorate.node.limits.Capacity;
 import io.quorate.node.limits.Limit;
 import io.quorate.node.limits.Resource;
 import io.quorate.node.limits.ResourceScope.Level;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
@@ -28,6 +29,7 @@ import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
+import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StagingDirectory;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -80,7 +82,12 @@ public final class SnapshotService implements AutoCloseable {
      * @param own whether a validator key is this node's
      */
     public record Setup(
-            SyncConfig config, SignatureScheme votes, LoadedChain chain, BasePath base, Predicate<PublicKey> own) {}
+            SyncConfig config,
+            SignatureScheme votes,
+            LoadedChain chain,
+            BasePath base,
+            MemoryBudget memory,
+            Predicate<PublicKey> own) {}
 
     /**
      * Creates the service. It must be closed before the store.
@@ -115,7 +122,7 @@ public final class SnapshotService implements AutoCloseable {
                 rules,
                 setup.votes(),
                 store,
-                restoration(setup.chain(), setup.base()),
+                restoration(setup.chain(), setup.base(), setup.memory()),
                 outbound,
                 network::isNamed,
                 setup.own());
@@ -128,12 +135,18 @@ public final class SnapshotService implements AutoCloseable {
                 ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
     }
 
-    /** Restores the chain's state in the staging directory of a base path. */
+    /** Restores the chain's state in the staging directory of a base path, with the memory of a command. */
     static Restoration restoration(LoadedChain chain, BasePath base) {
+        return restoration(chain, base, MemoryBudget.FULL_QUEUES);
+    }
+
+    /** The same within the memory of a node. */
+    static Restoration restoration(LoadedChain chain, BasePath base, MemoryBudget memory) {
+        RocksLimits limits = RocksLimits.forRestoring(memory.restorer());
         return new Restoration(
                 chain::genesisBlock,
                 new ChainSnapshots(),
-                new StagingDirectory(base, chain.genesis().chain()));
+                new StagingDirectory(base, chain.genesis().chain(), limits));
     }
 
     private boolean isTrusted(PeerId peer) {

@@ -206,18 +206,21 @@ public final class StoreCheck {
 
     private void checkProofChain(Block block, Optional<Pin> trusted) throws InconsistencyException {
         SnapshotProver prover = new SnapshotProver(store, genesis);
-        Optional<SnapshotContent.Reply> proof;
+        SnapshotProver.Prepared prepared;
+        SnapshotContent.Reply proof;
         try {
-            proof = prover.offer(block).map(offer -> prover.prove(offer, trusted.map(Pin::height)));
+            prepared = prover.prepare(block);
+            proof = prover.prove(prepared.offer(), trusted.map(Pin::height));
         } catch (IllegalStateException | NoSuchElementException e) {
             throw new InconsistencyException("the stored epochs do not lead to " + block + ": " + e.getMessage());
         }
-        if (proof.isEmpty()) {
-            throw OperatorException.failure("the validators changed too often to verify " + block
-                    + ": confirm it with another node, and give it as --trusted HEIGHT:ID");
+        if (!prepared.fromGenesis() && trusted.isEmpty()) {
+            throw OperatorException.failure(
+                    "this node has no proof of " + block
+                            + " from genesis that is short enough: confirm it with another node, and give it as --trusted HEIGHT:ID");
         }
         Optional<SnapshotVerifier.Rejection> rejection = new SnapshotVerifier(genesis, votes, Optional.empty(), trusted)
-                .verify(proof.get(), block.header().time());
+                .verify(proof, block.header().time());
         if (rejection.isPresent()) {
             throw new InconsistencyException(rejection.get().reason());
         }
@@ -225,7 +228,7 @@ public final class StoreCheck {
 
     private Optional<String> problem(List<Step> path) {
         return new ReceiptVerifier(genesis, votes, (kind, name) -> Optional.empty())
-                .verify(path)
+                .verifyFromFirst(path)
                 .map(Outcome.Refused::reason);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.transport.Clocks;
-import io.quorate.protocol.gossip.CatchUp;
+import io.quorate.protocol.consensus.BlockMemory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -12,11 +12,11 @@ class LimitTreeTest {
     private final LimitTree tree = new LimitTree(Clocks.system(), MemoryBudget.MINIMUM);
     private final ResourceScope member = ResourceScope.nodesOf("alice");
 
-    /** The protocol's LimitsTest shows that the largest block takes less than the memory for downloads. */
+    /** The protocol's LimitsTest shows that the largest block takes less than this. */
     @ParameterizedTest
     @EnumSource(names = {"CONSENSUS_QUEUE", "BULK_QUEUE"})
     void withTheLeastMemoryAQueueShrinksToTheLargestBlock(Resource queue) {
-        assertThat(tree.capacity(queue).reserve(member, CatchUp.MAX_WAITING_BYTES))
+        assertThat(tree.capacity(queue).reserve(member, BlockMemory.LARGEST_BLOCK))
                 .isPresent();
         assertThat(tree.capacity(queue).reserve(member, 1)).isEmpty();
     }

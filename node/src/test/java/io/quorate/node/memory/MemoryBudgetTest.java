@@ -3,6 +3,7 @@ package io.quorate.node.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.protocol.consensus.BlockMemory;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -68,5 +69,12 @@ class MemoryBudgetTest {
                 .contains("this container has 268 MB", "provide more memory");
         assertThat(MemoryBudget.parse("1GB").shortage(enough).orElseThrow()).contains("lower --memory");
         assertThat(MemoryBudget.MINIMUM.shortage(enough)).isEmpty();
+    }
+
+    @Test
+    void theMemoryForBlocksFollowsTheBudget() {
+        assertThat(MemoryBudget.MINIMUM.blocks()).isEqualTo(BlockMemory.MINIMUM);
+        assertThat(MemoryBudget.parse("1500MB").blocks().bytes()).isBetween(80L << 20, 100L << 20);
+        assertThat(MemoryBudget.parse("8GB").blocks()).isEqualTo(BlockMemory.FULL);
     }
 }

@@ -61,6 +61,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Phase;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
@@ -761,6 +762,16 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public void commit(Commit commit) {
         throw new IllegalStateException("the RPC never writes");
+    }
+
+    @Override
+    public Optional<Step> epochProof(Epoch epoch) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void putEpochProof(Step proof) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -356,7 +356,7 @@ class StateRecoveryTest {
             }
             Files.delete(directory.resolve("db/CURRENT"));
 
-            assertThatThrownBy(() -> StoreRestorer.open(base, genesis.chain()))
+            assertThatThrownBy(() -> StoreRestorer.open(base, genesis.chain(), RocksLimits.SMALL))
                     .hasMessageContaining("move that directory away");
         }
     }

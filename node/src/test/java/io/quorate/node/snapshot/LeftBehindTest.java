@@ -10,6 +10,7 @@ import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.sync.SnapshotProver;
 import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.sync.SyncStatus.Obstacle;
@@ -225,6 +226,31 @@ class LeftBehindTest {
         assertThat(node.store.head().orElseThrow().epoch().block())
                 .isEqualTo(real.header().id());
         assertThat(node.penalized).containsOnly(peers.get(0));
+    }
+
+    @Test
+    void anOfferThatFollowsNeitherFromGenesisNorFromTheOwnBlockIsIgnored() {
+        Reply invented = offering(node.sample.finalizedBy(founders(0, 1), new Epoch(1), HEIGHT));
+        peers.forEach(peer -> peer.reply = invented);
+        node.now = node.now.plus(Evidence.WINDOW);
+
+        assertThat(node.run(30)).isEqualTo(FOLLOWING);
+        assertThat(peers).allMatch(peer -> peer.requests.isEmpty());
+        assertThat(node.penalized).isEmpty();
+    }
+
+    @Test
+    void anOfferNeedNotBeginAtGenesisIfItFollowsFromTheOwnBlock() {
+        Step snapshot = node.sample.finalizedBy(founders(0, 1), new Epoch(1), HEIGHT);
+        peers.forEach(peer -> peer.reply = offering(snapshot));
+        node.isAt(7, Duration.ZERO, founders(0, 1));
+
+        assertThat(node.run(15)).isEqualTo(RESTORED);
+        assertThat(node.staging.install(node.store)).isTrue();
+        assertThat(new SnapshotProver(node.store, node.sample.genesis())
+                        .prepare(node.store.head().orElseThrow().block())
+                        .fromGenesis())
+                .isFalse();
     }
 
     @Test

@@ -7,8 +7,12 @@ import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.LedgerQueries;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
+import io.quorate.protocol.port.StagingStore;
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.sync.Restoration;
@@ -27,10 +31,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** network.md, Snapshots: a snapshot is verified part by part, and an interrupted transfer goes on. */
@@ -213,6 +221,52 @@ class RestorationTest {
             try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
             }
+        }
+    }
+
+    /** Each entry is verified when it arrives, but the disk may change it while the download is interrupted. */
+    @Test
+    void aStoreThatDoesNotHaveTheRootOfItsBlockIsNeitherSealedNorResumed() {
+        List<StateEntry> entries = sample.entries();
+        try (BasePath base = BasePath.open(directory)) {
+            StagingDirectory staging = new StagingDirectory(base, genesis.chain());
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
+                restoration.choose(offer.header());
+                restoration.add(entries);
+            }
+            try (StagingStore store = staging.open()) {
+                store.put(
+                        new StateChanges(new TreeMap<>(Map.of(StateKey.of("Mstray"), Optional.of(new byte[1])))),
+                        store.progress().orElseThrow());
+            }
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
+                restoration.choose(offer.header());
+                assertThatThrownBy(() -> restoration.seal(offer))
+                        .isInstanceOf(StorageException.class)
+                        .hasMessageContaining("does not match the root of block " + HEIGHT);
+            }
+
+            assertThat(staging.sealed()).isEmpty();
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
+                assertThat(restoration.current()).isEmpty();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"512MB, 2", "4GB, 12"})
+    void theBuffersOfTheStagedDatabaseFollowTheNodesMemory(String memory, long mebibytes) throws IOException {
+        try (BasePath base = BasePath.open(directory);
+                Restoration restoration =
+                        SnapshotService.restoration(LoadedChain.of(genesis), base, MemoryBudget.parse(memory))) {
+            restoration.choose(offer.header());
+        }
+
+        try (Stream<Path> files = Files.walk(directory.resolve("restoring"))) {
+            Path options = files.filter(file -> file.getFileName().toString().startsWith("OPTIONS"))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            assertThat(options).content().contains(" write_buffer_size=" + (mebibytes << 20) + "\n");
         }
     }
 

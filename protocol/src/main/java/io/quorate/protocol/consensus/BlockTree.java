@@ -29,28 +29,26 @@ import java.util.function.Consumer;
 /**
  * Holds the blocks above the finalized head and their execution results.
  *
- * <p>Limits: at most {@link #MAX_UNCERTIFIED_BLOCKS} blocks without a certificate, {@link #MAX_BYTES} of memory in all,
- * and {@link #MAX_UNREFERENCED_BYTES} for blocks without a {@link Reason}, since anybody can make these. When a limit
+ * <p>Limits: at most {@link #MAX_UNCERTIFIED_BLOCKS} blocks without a certificate, the {@link BlockMemory} in all,
+ * and a quarter of that for blocks without a {@link Reason}, since anybody can make these. When a limit
  * is exceeded, the oldest block without a reason is evicted; then the oldest that was only proposed; then the highest,
  * since finality proceeds from below. Evicted blocks are fetched again if they are needed. Headers of certified blocks
  * do not count towards the limit.
  *
- * <p>Execution results are kept in memory too. When 64 blocks are not final, or certified blocks and results take half
- * of the memory limit, leaders propose empty blocks. Above the whole limit, the results of other branches are dropped,
- * and computed again if they are needed.
+ * <p>Execution results are kept in memory too. Leaders propose empty blocks while too much is not final: see {@link
+ * #isBacklogged}. Above the memory limit, the results of other branches are dropped, and computed again if they are needed.
  *
  * <p>The cost of a call does not grow with the number of blocks that wait above a missing one.
  */
 final class BlockTree {
     static final int MAX_UNCERTIFIED_BLOCKS = 1_024;
-    static final long MAX_BYTES = 128L << 20;
-    static final long MAX_UNREFERENCED_BYTES = 32L << 20;
 
     /** Estimated memory of a header and its node in this tree. */
     static final long HEADER_BYTES = 1_024;
 
     private final Application application;
     private final MerkleState finalState;
+    private final BlockMemory memory;
     private final Consumer<Block> journal;
     private final Map<BlockId, Node> nodes = new LinkedHashMap<>();
     private final TreeMap<Long, List<Node>> levels = new TreeMap<>();
@@ -66,7 +64,9 @@ final class BlockTree {
     private long resultBytes;
 
     /** Starts at a head. Blocks that must be persisted are given to {@code journal}, once each. */
-    BlockTree(Application application, MerkleState finalState, Block head, Consumer<Block> journal) {
+    BlockTree(
+            Application application, MerkleState finalState, Block head, BlockMemory memory, Consumer<Block> journal) {
+        this.memory = memory;
         this.application = application;
         this.finalState = finalState;
         this.journal = journal;
@@ -230,18 +230,19 @@ final class BlockTree {
             return false;
         }
         Node node = new Node(checked);
-        if (certifiedBytes() + node.footprint - HEADER_BYTES > MAX_BYTES && levels.ceilingKey(node.height()) == null) {
+        if (certifiedBytes() + node.footprint - HEADER_BYTES > memory.bytes()
+                && levels.ceilingKey(node.height()) == null) {
             // It would be journaled, and evicted at once, each time that somebody sends it.
             return false;
         }
-        makeRoom(put(node, false), MAX_UNCERTIFIED_BLOCKS, MAX_UNREFERENCED_BYTES);
+        makeRoom(put(node, false), MAX_UNCERTIFIED_BLOCKS, memory.unreferenced());
         return nodes.containsKey(block.id());
     }
 
     /** Adds a block from the journal. Its certificate may be restored later, so only the memory limit applies. */
     void restore(Block block) {
         if (!holds(block.id()) && block.height().isAfter(head.height())) {
-            makeRoom(put(new Node(CheckedBlock.good(block)), true), Integer.MAX_VALUE, MAX_BYTES);
+            makeRoom(put(new Node(CheckedBlock.good(block)), true), Integer.MAX_VALUE, memory.bytes());
         }
     }
 
@@ -283,7 +284,7 @@ final class BlockTree {
      * Drops the results of other branches if memory is over the limit; those of {@code inUse} and its ancestors stay.
      */
     private void boundResults(BlockId inUse) {
-        if (bytes() + resultBytes > MAX_BYTES) {
+        if (bytes() + resultBytes > memory.bytes()) {
             Set<BlockId> branch = new TreeSet<>();
             for (Optional<Node> at = lookup(inUse);
                     at.isPresent();
@@ -364,7 +365,7 @@ final class BlockTree {
             drop(oldest.get());
             oldest = keptFor(Reason.PROPOSED).oldestExcept(added);
         }
-        while (bytes() > MAX_BYTES) {
+        while (bytes() > memory.bytes()) {
             drop(levels.lastEntry().getValue().get(0));
         }
     }
@@ -373,7 +374,7 @@ final class BlockTree {
         return keptFor(Reason.NONE).nodes.size()
                                 + keptFor(Reason.PROPOSED).nodes.size()
                         > limit
-                || bytes() > MAX_BYTES;
+                || bytes() > memory.bytes();
     }
 
     /** Memory of all blocks. Headers of certified blocks do not count: without room for these, finality would stop. */
@@ -570,7 +571,8 @@ final class BlockTree {
      */
     boolean isBacklogged(Block tip) {
         return tip.height().number() - head.height().number() >= ConsensusConfig.MAX_UNFINALIZED
-                || certifiedBytes() + resultBytes >= MAX_BYTES / 2;
+                || certifiedBytes() >= BlockMemory.BACKLOG
+                || certifiedBytes() + resultBytes >= memory.bytes() / 2;
     }
 
     /** Makes a child of the head the new head, and drops all blocks that do not descend from it. */

@@ -53,6 +53,7 @@ public final class Consensus {
     private final Pacemaker pacemaker;
     private final EquivocationDetector equivocations;
     private final ProposalAssembler proposals;
+    private final EpochProofs proofs;
 
     private EpochState epoch;
     private ActivityTracker activity;
@@ -99,7 +100,7 @@ public final class Consensus {
         this.config = config;
         this.effects = effects;
         this.keys = keys;
-        this.tree = new BlockTree(application, finalState, head, new Journal(effects));
+        this.tree = new BlockTree(application, finalState, head, config.blockMemory(), new Journal(effects));
         this.voter = new Voter(config, tree);
         EpochRules rules = effects.rules();
         this.proposer = new Proposer(config, tree, application, effects, rules.parameters());
@@ -108,6 +109,8 @@ public final class Consensus {
         this.equivocations = new EquivocationDetector(effects);
         this.proposals = new ProposalAssembler(tree, effects, equivocations);
         this.epoch = new EpochState(start, rules, keys.apply(start.set()));
+        this.proofs = new EpochProofs(effects);
+        proofs.begin(epoch);
         this.activity = new ActivityTracker(start.set());
         this.punctuality = new LeaderPunctuality(start.set());
         this.boundary = finalization.filter(
@@ -307,6 +310,11 @@ public final class Consensus {
         return equivocations.contradicting(epoch, certificate);
     }
 
+    /** The votes in an unverified certificate that would improve the proof of its epoch, and should be verified. */
+    public List<Vote> missingFromProof(Certificate certificate) {
+        return proofs.missingVotes(certificate);
+    }
+
     /** The held votes of past views for subjects that got no quorum. */
     public List<VoteHoldings> dissent() {
         return equivocations.dissent(epoch);
@@ -349,6 +357,7 @@ public final class Consensus {
     /** Called for a verified certificate; false if it is known or of no use. */
     public boolean onCertificate(Verified<Certificate> verified) {
         equivocations.onCertificate(epoch, verified.value());
+        proofs.consider(verified.value());
         boolean recorded = record(verified.value());
         progress();
         return recorded;
@@ -394,6 +403,11 @@ public final class Consensus {
                 && activity.isHeartbeatDue(vote.validator(), vote.subject().view());
     }
 
+    /** Whether a vote that need not be counted should still be verified and forwarded, for the proof of its epoch. */
+    public boolean isWantedForProof(Vote vote) {
+        return proofs.isWorthRelaying(vote);
+    }
+
     /** Called when a validator showed that it is alive by a vote that was not counted. */
     public void onHeartbeat(ValidatorIndex validator) {
         activity.recordActivity(validator, epoch.current());
@@ -412,6 +426,8 @@ public final class Consensus {
             dirty = true;
         } else if (timer instanceof Timer.Repeat repeat && repeat.round().equals(epoch.round())) {
             repeat();
+        } else if (timer instanceof Timer.Tick) {
+            proofs.onTick();
         }
         progress();
     }
@@ -447,6 +463,7 @@ public final class Consensus {
         if (applied.any()) {
             pacemaker.latency().finalized(epoch.finalized(), epoch::isNullified);
         }
+        applied.by().ifPresent(proofs::consider);
         applied.next().ifPresent(next -> begin(next, applied.by()));
         dirty |= applied.any();
         return applied.any();
@@ -459,6 +476,7 @@ public final class Consensus {
         epoch.end();
         equivocations.ended(epoch);
         epoch = new EpochState(next, effects.rules(), keys.apply(next.set()));
+        proofs.begin(epoch);
         tree.beginEpoch();
         activity = new ActivityTracker(next.set());
         punctuality = new LeaderPunctuality(next.set());

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param haltHeight no block above this height is notarized
  */
-public record ConsensusConfig(ChainId chain, Optional<Height> haltHeight) {
+public record ConsensusConfig(ChainId chain, Optional<Height> haltHeight, BlockMemory blockMemory) {
     /** Votes and proposals are accepted for views at most this far from the current one. */
     public static final int WINDOW = 64;
 

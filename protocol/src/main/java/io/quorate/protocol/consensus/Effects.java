@@ -15,6 +15,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
 import java.util.List;
@@ -74,6 +75,15 @@ public interface Effects {
 
     /** Commits a final block. Called in height order, with the block's own finalization if it has one. */
     void commit(Block block, Execution execution, Optional<Certificate> finalization, Optional<EpochStart> next);
+
+    /** The validator set of an epoch; empty if the store lacks it or cannot read it. */
+    Optional<ValidatorSet> storedSet(Epoch epoch);
+
+    /** The finalization that is stored as the proof of an epoch, if there is one and it can be read. */
+    Optional<Certificate> storedProof(Epoch epoch);
+
+    /** Stores the finalization of a committed block as the proof of its epoch. See consensus.md, Epoch proofs. */
+    void storeProof(Certificate finalization);
 
     /** Called after a finalization was applied: everything up to its round is decided. */
     void decided(Certificate finalization);

@@ -1,5 +1,6 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
@@ -15,6 +16,7 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VotingPower;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -237,6 +239,50 @@ final class ViewState {
             }
         }
         return votes.values();
+    }
+
+    /** The signers of a held certificate, and all who have voted for its subject since, verified or not. */
+    Signers claimedSigners(Certificate held) {
+        Signers signers = held.signers().with(tally.voters(held.subject()));
+        for (ValidatorIndex validator : unchecked.keySet()) {
+            if (uncheckedVote(validator, held.subject()).isPresent()) {
+                signers = signers.with(validator);
+            }
+        }
+        return signers;
+    }
+
+    /** A held certificate with all valid votes for its subject. Unverified ones are verified now, once. */
+    Certificate withLateVotes(Certificate held) {
+        Subject subject = held.subject();
+        Signers signers = Signers.none(held.signers().setSize());
+        List<Signature> signatures = new ArrayList<>();
+        for (ValidatorIndex validator : claimedSigners(held).indexes()) {
+            Optional<Vote> vote = held.voteOf(validator)
+                    .or(() -> tally.voteOf(validator, subject))
+                    .or(() -> verifyUnchecked(validator, subject));
+            if (vote.isPresent()) {
+                signers = signers.with(validator);
+                signatures.add(vote.get().signature());
+            }
+        }
+        return new Certificate(subject, signers, signatures);
+    }
+
+    private Optional<Unchecked> uncheckedVote(ValidatorIndex validator, Subject subject) {
+        return Optional.ofNullable(unchecked.get(validator))
+                .map(votes -> votes.get(subject.kind()))
+                .filter(one -> one.vote().subject().equals(subject));
+    }
+
+    /** Moves an unverified vote to the tally if it is valid, and drops it otherwise. */
+    private Optional<Vote> verifyUnchecked(ValidatorIndex validator, Subject subject) {
+        Optional<Vote> valid = uncheckedVote(validator, subject)
+                .filter(one -> one.check().get() instanceof Verdict.Accepted<Vote>)
+                .map(Unchecked::vote);
+        Optional.ofNullable(unchecked.get(validator)).ifPresent(votes -> votes.remove(subject.kind()));
+        valid.ifPresent(tally::add);
+        return valid;
     }
 
     boolean invalid() {

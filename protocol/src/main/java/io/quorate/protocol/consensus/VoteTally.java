@@ -164,6 +164,12 @@ final class VoteTally {
         return found;
     }
 
+    /** The validators that voted for a subject. */
+    Signers voters(Subject subject) {
+        Bucket bucket = buckets.get(subject);
+        return bucket == null ? Signers.none(set.size()) : bucket.signers;
+    }
+
     /** The validators that sent any vote of a kind. */
     Signers voters(VoteKind kind) {
         BitSet voters = new BitSet(set.size());

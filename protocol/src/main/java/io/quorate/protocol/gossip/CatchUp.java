@@ -58,9 +58,6 @@ public final class CatchUp {
     /** Maximum distance of requested blocks from the head. */
     private static final int MAX_AHEAD = 4 * MAX_RANGE_BLOCKS;
 
-    /** Maximum memory of waiting blocks. Further blocks are dropped, and fetched by id once they are proven. */
-    public static final long MAX_WAITING_BYTES = 32L << 20;
-
     /** Maximum number of unproven claims that are remembered; the oldest is dropped. */
     private static final int MAX_CLAIMS = 64;
 
@@ -68,6 +65,9 @@ public final class CatchUp {
     private final Network network;
     private final BlockStore store;
     private final Optional<Height> haltHeight;
+    /** Maximum memory of waiting blocks. Further blocks are dropped, and fetched by id once they are proven. */
+    private final long maxWaitingBytes;
+
     private Optional<Request> request = Optional.empty();
     private final TreeMap<Height, Verified<CheckedBlock>> waiting = new TreeMap<>();
     private long waitingBytes;
@@ -136,8 +136,10 @@ public final class CatchUp {
      *
      * @param store the final blocks of this replica
      * @param haltHeight blocks above this height are not needed
+     * @param maxWaitingBytes the memory for downloaded blocks that are not proven yet
      */
-    public CatchUp(Peers peers, Network network, BlockStore store, Optional<Height> haltHeight) {
+    public CatchUp(Peers peers, Network network, BlockStore store, Optional<Height> haltHeight, long maxWaitingBytes) {
+        this.maxWaitingBytes = maxWaitingBytes;
         this.peers = peers;
         this.network = network;
         this.store = store;
@@ -283,7 +285,7 @@ public final class CatchUp {
         Block block = expected.value().block();
         if (!expected.value().isGood() || contradicts(block, head)) {
             request.ifPresent(current -> penalizeForgedBlock(current.peer, block.height()));
-        } else if (waitingBytes + footprint(block) <= MAX_WAITING_BYTES) {
+        } else if (waitingBytes + footprint(block) <= maxWaitingBytes) {
             waiting.put(block.height(), expected);
             waitingBytes += footprint(block);
         }

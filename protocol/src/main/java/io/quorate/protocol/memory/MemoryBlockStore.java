@@ -41,6 +41,9 @@ public final class MemoryBlockStore implements BlockStore {
     private final List<Commit> commits = new ArrayList<>();
     private final Map<BlockId, Height> ids = new LinkedHashMap<>();
     private final TreeMap<Epoch, EpochStart> epochs = new TreeMap<>();
+    /** A {@link #copy} lacks them. */
+    private final TreeMap<Epoch, Step> epochProofs = new TreeMap<>();
+
     private final MemoryState state = new MemoryState();
     private final Map<TransactionId, Location> locations = new LinkedHashMap<>();
     /** What undoes the state changes of each commit since the last sync, oldest commit first. */
@@ -116,6 +119,7 @@ public final class MemoryBlockStore implements BlockStore {
         archived.clear();
         ids.clear();
         epochs.clear();
+        epochProofs.clear();
         state.clear();
         locations.clear();
         snapshot.stream()
@@ -151,6 +155,9 @@ public final class MemoryBlockStore implements BlockStore {
 
     private void revert(Commit commit, Runnable undoState) {
         ids.remove(commit.block().id());
+        epochProofs
+                .values()
+                .removeIf(proof -> proof.header().equals(commit.block().header()));
         commit.next().ifPresent(start -> epochs.remove(start.epoch()));
         commit.block().transactions().forEach(transaction -> locations.remove(transaction.id()));
         undoState.run();
@@ -240,8 +247,21 @@ public final class MemoryBlockStore implements BlockStore {
     @Override
     public Optional<Certificate> finalization(Height height) {
         return kept(height)
-                .flatMap(Commit::finalization)
+                .flatMap(commit -> epochProof(commit.block().header().epoch())
+                        .filter(proof -> proof.header().height().equals(height))
+                        .map(Step::certificate)
+                        .or(commit::finalization))
                 .or(() -> boundary(height).map(Step::certificate));
+    }
+
+    @Override
+    public Optional<Step> epochProof(Epoch epoch) {
+        return Optional.ofNullable(epochProofs.get(epoch));
+    }
+
+    @Override
+    public void putEpochProof(Step proof) {
+        disk.write(() -> epochProofs.put(proof.header().epoch(), proof));
     }
 
     @Override

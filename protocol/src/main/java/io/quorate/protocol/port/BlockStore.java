@@ -26,8 +26,8 @@ import java.util.stream.LongStream;
  * operator may remove old blocks, but genesis and each epoch's last block are kept. These always have a finalization,
  * which is enough to prove the validator set of any epoch (see {@code protocol.receipt}).
  *
- * <p>Reads may come from any thread and see whole commits only. {@link #commit}, {@link #archive} and {@link #sync} must
- * be called from the replica's thread. Any failure to write throws {@link StorageException}, after which the caller must stop.
+ * <p>Reads may come from any thread and see whole commits only. {@link #commit}, {@link #archive}, {@link #putEpochProof}
+ * and {@link #sync} must be called from the replica's thread. Any failure to write throws {@link StorageException}, after which the caller must stop.
  *
  * <p>A read of damaged data throws it too, but the store stays usable and itself reports the damage to the operator. The
  * replica needs only the state, the head with its epoch and finalization, and what is not final yet. All else is history,
@@ -101,9 +101,18 @@ public interface BlockStore {
     /** The start of an epoch, if it has begun. */
     Optional<EpochStart> epoch(Epoch epoch);
 
+    /** The proof of an epoch, if it has one. It is kept when its block is removed. See consensus.md, Epoch proofs. */
+    Optional<Receipt.Step> epochProof(Epoch epoch);
+
     /**
-     * If the store began with a snapshot, the certified headers that lead from genesis to its block; else none. Each is
-     * trusted because of the one before (see {@code protocol.receipt}).
+     * Replaces the proof of an epoch. Its certificate also becomes the {@link #finalization} of its block, which must be
+     * committed. Readable at once; a crash may lose it.
+     */
+    void putEpochProof(Receipt.Step proof);
+
+    /**
+     * If the store began with a snapshot, the certified headers that came with it, up to its block; else none. Each is
+     * trusted because of the one before (see {@code protocol.receipt}). They need not begin at genesis.
      */
     default List<Receipt.Step> origin() {
         return List.of();

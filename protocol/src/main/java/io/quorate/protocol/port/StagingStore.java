@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A store that is being filled from a snapshot, apart from the node's {@link BlockStore}. It verifies nothing. A crash may
+ * A store that is being filled from a snapshot, apart from the node's {@link BlockStore}. It verifies no entry. A crash may
  * lose the latest writes, each as a whole. Failures throw {@link StorageException}. Not thread-safe.
  */
 public interface StagingStore extends SortedState {
@@ -30,7 +30,7 @@ public interface StagingStore extends SortedState {
      * @param genesis the genesis block with the start of epoch 1
      * @param head the block after which the state is
      * @param epoch the epoch of the next block
-     * @param origin the certified headers from genesis to the head, that included. The block that the epoch began with
+     * @param origin the certified headers up to the head, that included. The block that the epoch began with
      *     is among them, unless it is genesis. None if the head is the genesis block of a restarted chain
      */
     record Beginning(Commit genesis, Block head, EpochStart epoch, List<Step> origin) {
@@ -63,6 +63,8 @@ public interface StagingStore extends SortedState {
      * Builds the tree of the entries, drops the {@link #treeRange}, marks the store as complete, durably, and closes it.
      * At the node's next start it replaces the block store, unless
      * that has reached the same height.
+     *
+     * @throws StorageException if the stored entries do not have the head's state root; the store is then never used
      */
     void seal(Beginning beginning);
 }

@@ -103,12 +103,17 @@ public final class ReceiptBuilder {
         }
         Optional<Receipt.Checkpoint> start = pinned.filter(
                         header -> header.height().number() < height.number())
-                .map(header -> new Receipt.Checkpoint(header, set(header.epoch())));
+                .map(header -> new Receipt.Checkpoint(header, setOf(header)));
         Optional<List<Step>> steps = steps(start, certified.get());
         if (steps.isEmpty()) {
+            if (start.isEmpty() && lacksPathFromGenesis()) {
+                return new Built.Impossible(
+                        "this node began with a snapshot that was not proven from genesis: begin at a "
+                                + "block that it keeps, or ask an archive node");
+            }
             return new Built.Impossible("the validators changed so often that the path from "
                     + (start.isPresent() ? "that block" : "genesis") + " takes more than " + Receipt.MAX_STEPS
-                    + " steps: begin at a later block");
+                    + " steps or " + Receipt.MAX_BYTES_WITH_PARTS + " bytes: begin at a later block");
         }
         Receipt unsealed = new Receipt(start, steps.get(), descent, claim, Hash.ZERO);
         Receipt receipt = unsealed.sealed(StoredForms.seal(unsealed));
@@ -125,6 +130,14 @@ public final class ReceiptBuilder {
      */
     public Optional<List<Step>> path(BlockHeader block, EpochStart epoch) {
         return wholePath(block, epoch).filter(steps -> StoredForms.encodeSteps(steps).length <= Receipt.MAX_BYTES);
+    }
+
+    /** The end of a {@link #path}: the block that the epoch began with, unless that is genesis, and the block itself. */
+    public List<Step> endOfPath(BlockHeader block, EpochStart epoch) {
+        if (epoch.height().equals(Height.ZERO) || epoch.height().equals(block.height())) {
+            return List.of(step(block));
+        }
+        return List.of(step(header(epoch.height()).orElseThrow()), step(block));
     }
 
     /**
@@ -147,17 +160,11 @@ public final class ReceiptBuilder {
     }
 
     private Optional<List<Step>> wholePath(BlockHeader block, EpochStart epoch) {
-        if (epoch.height().equals(Height.ZERO)) {
-            return Optional.of(List.of(step(block)));
-        }
-        BlockHeader boundary = header(epoch.height()).orElseThrow();
-        if (boundary.equals(block)) {
-            return steps(Optional.empty(), block);
-        }
-        return steps(Optional.empty(), boundary)
-                .filter(steps -> steps.size() < Receipt.MAX_STEPS)
+        List<Step> end = endOfPath(block, epoch);
+        return steps(Optional.empty(), end.get(0).header())
                 .map(steps ->
-                        Stream.concat(steps.stream(), Stream.of(step(block))).toList());
+                        Stream.concat(steps.stream(), end.stream().skip(1)).toList())
+                .filter(steps -> steps.size() <= Receipt.MAX_STEPS);
     }
 
     private static String removed(long height) {
@@ -178,53 +185,93 @@ public final class ReceiptBuilder {
     }
 
     /**
-     * The certified headers from the start of trust to the target, with as long strides as possible; empty if too many.
+     * The certified headers from the start of trust to the target, with as long strides as possible; empty if they are
+     * too many, or the store lacks some.
      */
     private Optional<List<Step>> steps(Optional<Receipt.Checkpoint> start, BlockHeader target) {
+        Trust trust = start.map(checkpoint -> Trust.of(checkpoint.header(), checkpoint.set()))
+                .orElseGet(() -> Trust.of(genesis));
         List<Step> origin = start.isEmpty() ? store.origin() : List.of();
+        if (origin.isEmpty() || firstReached(trust, nearest(target)).isPresent()) {
+            return extend(new ArrayList<>(), trust, target);
+        }
+        // The epochs before the snapshot are not here.
+        if (lacksPathFromGenesis()) {
+            return Optional.empty();
+        }
         for (int i = 0; i < origin.size(); i++) {
             if (origin.get(i).header().equals(target)) {
                 return Optional.of(origin.subList(0, i + 1));
             }
         }
-        Trust trust = start.map(checkpoint -> Trust.of(checkpoint.header(), checkpoint.set()))
-                .orElseGet(() -> Trust.of(genesis));
-        List<Step> steps = new ArrayList<>();
-        if (!origin.isEmpty() && !reaches(trust, step(target))) {
-            // The epochs before the snapshot are not here.
-            steps.addAll(origin);
-            Step last = origin.get(origin.size() - 1);
-            trust = Trust.of(last.header(), last.set());
-        }
-        return extend(steps, trust, target);
+        Step last = origin.get(origin.size() - 1);
+        return extend(new ArrayList<>(origin), Trust.of(last.header(), last.set()), target);
     }
 
+    private boolean lacksPathFromGenesis() {
+        return store.origin().stream()
+                .limit(1)
+                .anyMatch(first -> !Trust.of(genesis).reaches(first));
+    }
+
+    /** Reads a few records for each step, and stops when the steps are too many or too long for any receipt. */
     private Optional<List<Step>> extend(List<Step> steps, Trust start, BlockHeader target) {
+        List<Step> nearest = nearest(target);
         Trust trust = start;
-        while (steps.size() < Receipt.MAX_STEPS) {
-            Step step = nextStep(trust, target);
+        long maxStride = Long.MAX_VALUE;
+        long bytes = 0;
+        while (steps.size() < Receipt.MAX_STEPS && bytes <= Receipt.MAX_BYTES_WITH_PARTS) {
+            Optional<Step> near = firstReached(trust, nearest);
+            Step step = near.isPresent() ? near.get() : stride(trust, target.epoch(), maxStride);
             steps.add(step);
             if (step.header().equals(target)) {
                 return Optional.of(steps);
             }
+            // Where the validators change quickly, searching the whole distance for each step would only multiply the
+            // reads.
+            maxStride = 2
+                    * Math.max(1, step.header().epoch().number() - trust.epoch().number());
+            bytes += step.certificate().signatureBytes();
             trust = Trust.of(step.header(), step.set());
         }
         return Optional.empty();
     }
 
     /**
-     * The next step: the target if its set is trusted already. Otherwise the last block of a later epoch, found by
-     * halving the distance; at worst that of the next epoch, whose set the trusted block names.
+     * The steps that are tried first, best first: the target, the proof of its epoch, and those of the epochs 1, 2, 4 and so
+     * on before it.
      */
-    private Step nextStep(Trust trust, BlockHeader target) {
-        Step last = step(target);
-        if (reaches(trust, last)) {
-            return last;
+    private List<Step> nearest(BlockHeader target) {
+        List<Step> steps = new ArrayList<>(List.of(step(target)));
+        for (long back = 0; back < target.epoch().number(); back = Math.max(1, 2 * back)) {
+            store.epochProof(target.epoch().plus(-back))
+                    .filter(proof -> proof.header().height().isBefore(target.height()))
+                    .ifPresent(steps::add);
         }
-        for (long far = target.epoch().number() - trust.epoch().number() - 1; far >= 1; far /= 2) {
-            Step step = step(lastOf(trust.epoch().plus(far)));
-            if (reaches(trust, step)) {
-                return step;
+        return steps;
+    }
+
+    /** The first of some steps that follows from the trusted block. A proof of that block's own epoch gains nothing. */
+    private static Optional<Step> firstReached(Trust trust, List<Step> candidates) {
+        Step first = candidates.get(0);
+        return candidates.stream()
+                .filter(step -> step.equals(first) || step.header().epoch().isAfter(trust.epoch()))
+                .filter(trust::reaches)
+                .findFirst();
+    }
+
+    /**
+     * A step towards a later epoch: the last block or the proof of an epoch between, found by halving the distance. At worst
+     * it is the last block of the next epoch, whose set the trusted block names.
+     */
+    private Step stride(Trust trust, Epoch target, long maxStride) {
+        for (long far = Math.min(maxStride, target.number() - trust.epoch().number() - 1); far >= 1; far /= 2) {
+            Epoch epoch = trust.epoch().plus(far);
+            Optional<Step> step = Optional.of(step(lastOf(epoch)))
+                    .filter(trust::reaches)
+                    .or(() -> store.epochProof(epoch).filter(trust::reaches));
+            if (step.isPresent()) {
+                return step.get();
             }
         }
         // Only the last block of an epoch names the next epoch's set.
@@ -233,21 +280,17 @@ public final class ReceiptBuilder {
                 named.height().number() > trust.height().number()
                         ? named
                         : lastOf(trust.epoch().next()));
-        if (!reaches(trust, step)) {
+        if (!trust.reaches(step)) {
             throw new IllegalStateException("block " + step.header().height()
                     + " is not of the validator set that the last trusted block names");
         }
         return step;
     }
 
-    private static boolean reaches(Trust trust, Step step) {
-        return trust.reaches(step.header(), step.set(), step.certificate().signers());
-    }
-
     private Step step(BlockHeader header) {
         Certificate certificate = ownFinalization(header)
                 .orElseThrow(() -> new IllegalStateException("block " + header.height() + " has no finalization"));
-        return new Step(header, certificate, set(header.epoch()));
+        return new Step(header, certificate, setOf(header));
     }
 
     /**
@@ -257,8 +300,15 @@ public final class ReceiptBuilder {
         return header(start(epoch.next()).height()).orElseThrow();
     }
 
-    private ValidatorSet set(Epoch epoch) {
-        return start(epoch).set();
+    /** Of the epoch that ended before its snapshot, a restored store has the set only in the snapshot's proof. */
+    private ValidatorSet setOf(BlockHeader header) {
+        return store.epoch(header.epoch())
+                .map(EpochStart::set)
+                .or(() -> store.origin().stream()
+                        .filter(step -> step.header().equals(header))
+                        .map(Step::set)
+                        .findFirst())
+                .orElseGet(() -> start(header.epoch()).set());
     }
 
     private EpochStart start(Epoch epoch) {

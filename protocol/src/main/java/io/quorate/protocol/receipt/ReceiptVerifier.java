@@ -100,11 +100,35 @@ public final class ReceiptVerifier {
                 .toList();
     }
 
+    /** Whether the first of some certified headers follows from genesis, provided that its signatures are valid. */
+    public boolean beginsAtGenesis(List<Step> steps) {
+        return Trust.of(genesis).reaches(steps.get(0));
+    }
+
     /** Checks certified headers that are to lead from genesis to the last one. Returns the first failed check, if any. */
     public Optional<Outcome.Refused> verify(List<Step> steps) {
+        return verify(Trust.of(genesis), steps);
+    }
+
+    /**
+     * Checks that certified headers are validly signed, and that each follows from the one before. That proves nothing
+     * about the first one: see {@link #beginsAtGenesis} and {@link #links}. Returns the first failed check, if any.
+     */
+    public Optional<Outcome.Refused> verifyFromFirst(List<Step> steps) {
+        Step first = steps.get(0);
+        return verify(
+                new Trust(
+                        Height.ZERO,
+                        first.header().epoch(),
+                        first.set(),
+                        first.set().hash()),
+                steps);
+    }
+
+    private Optional<Outcome.Refused> verify(Trust start, List<Step> steps) {
         try {
             checkChain(steps.stream().map(Step::header).toList());
-            Trust trust = Trust.of(genesis);
+            Trust trust = start;
             for (Step step : steps) {
                 checkStep(step, trust);
                 trust = Trust.of(step.header(), step.set());
@@ -116,12 +140,12 @@ public final class ReceiptVerifier {
     }
 
     /**
-     * Whether the last header of a path also follows from a block that is trusted besides genesis.
+     * Whether the last header of a path follows from a trusted block.
      *
      * @param height the height of the trusted block
      * @param set the validator set that it names for the next block
      * @param link certified headers from there to the path's last one; may be empty
-     * @param path verified from genesis
+     * @param path verified from genesis or from its first step
      */
     public boolean links(Height height, ValidatorSet set, List<Step> link, List<Step> path) {
         Step target = path.get(path.size() - 1);
@@ -134,19 +158,9 @@ public final class ReceiptVerifier {
                 return true;
             }
         }
-        if (link.isEmpty() || !link.get(link.size() - 1).header().equals(target.header())) {
-            return false;
-        }
-        try {
-            checkChain(link.stream().map(Step::header).toList());
-            for (Step step : link) {
-                checkStep(step, trust);
-                trust = Trust.of(step.header(), step.set());
-            }
-            return true;
-        } catch (Refusal refusal) {
-            return false;
-        }
+        return !link.isEmpty()
+                && link.get(link.size() - 1).header().equals(target.header())
+                && verify(trust, link).isEmpty();
     }
 
     private void checkChain(List<BlockHeader> headers) throws Refusal {

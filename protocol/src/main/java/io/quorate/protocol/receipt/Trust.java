@@ -5,6 +5,7 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -28,6 +29,11 @@ record Trust(Height height, Epoch epoch, ValidatorSet set, Hash next) {
 
     static Trust of(BlockHeader header, ValidatorSet set) {
         return new Trust(header.height(), header.epoch(), set, header.nextValidators());
+    }
+
+    /** Whether a step extends trust to its header, provided that its certificate is valid. */
+    boolean reaches(Step step) {
+        return reaches(step.header(), step.set(), step.certificate().signers());
     }
 
     /**

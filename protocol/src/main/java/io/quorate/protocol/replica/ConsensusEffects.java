@@ -30,6 +30,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.Subject;
@@ -413,6 +414,27 @@ final class ConsensusEffects implements Effects {
     /** Called when all entries of the journal are restored. */
     void restored() {
         restoring = false;
+    }
+
+    @Override
+    public Optional<ValidatorSet> storedSet(Epoch epoch) {
+        return BlockStore.ifReadable(() -> replicaPorts.store().epoch(epoch)).map(EpochStart::set);
+    }
+
+    @Override
+    public Optional<Certificate> storedProof(Epoch epoch) {
+        return BlockStore.ifReadable(() -> replicaPorts.store().epochProof(epoch))
+                .map(Step::certificate);
+    }
+
+    @Override
+    public void storeProof(Certificate finalization) {
+        BlockStore store = replicaPorts.store();
+        // If the block is pruned or damaged, receipts use the proof of another epoch.
+        BlockStore.ifReadable(() -> store.block(finalization.subject().block()))
+                .map(Block::header)
+                .flatMap(header -> storedSet(header.epoch()).map(set -> new Step(header, finalization, set)))
+                .ifPresent(store::putEpochProof);
     }
 
     @Override

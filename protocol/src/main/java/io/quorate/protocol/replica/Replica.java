@@ -116,7 +116,12 @@ public final class Replica implements Ingress.Knowledge {
         this.fetcher = new Fetcher(peers, new IsValidator(this), outbox, replicaPorts.timers(), delta);
         this.statusGossip = new StatusGossip(peers);
         this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
-        this.catchUp = new CatchUp(peers, outbox, replicaPorts.store(), config.haltHeight());
+        this.catchUp = new CatchUp(
+                peers,
+                outbox,
+                replicaPorts.store(),
+                config.haltHeight(),
+                config.blockMemory().downloads());
         BlockStore.Head head = replicaPorts.store().head().orElseThrow();
         EpochSets sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), config.genesis());
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
@@ -138,7 +143,7 @@ public final class Replica implements Ingress.Knowledge {
                 finalization,
                 new CurrentState(this));
         this.consensus = new Consensus(
-                new ConsensusConfig(config.genesis().chain(), config.haltHeight()),
+                new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
                 effects,
                 replicaPorts.application(),
                 replicaPorts.store().state(),
@@ -441,11 +446,11 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * Whether this vote may be the only heartbeat of its author for this replica, or for a peer not connected to it.
+     * Whether this replica, or a peer not connected to the vote's author, needs it as a heartbeat or for an epoch proof.
      */
     private boolean isNeeded(Vote vote, boolean byAuthor) {
         // consensus.md, Nullify: late messages, and those that came through others, are heard
-        return consensus.isHeartbeat(vote)
+        return (consensus.isHeartbeat(vote) || consensus.isWantedForProof(vote))
                 && (!byAuthor
                         || !peers.notConnectedTo(
                                         vote.validator(), set(), vote.subject().round())
@@ -523,6 +528,14 @@ public final class Replica implements Ingress.Knowledge {
     private void onKnownCertificate(PeerId from, Certificate certificate) {
         peers.recordHasCertificate(from, certificate.subject());
         consensus.contradicting(certificate).forEach(vote -> onKnownVote(from, vote));
+        // consensus.md, Epoch proofs: valid votes are kept, so a message wastes one check at most
+        for (Vote vote : consensus.missingFromProof(certificate)) {
+            Verdict<Vote> verdict = verifier.vote(vote, epochSets());
+            handle(from, verdict, verified -> onVote(from, verified));
+            if (!(verdict instanceof Verdict.Accepted<Vote>)) {
+                return;
+            }
+        }
     }
 
     /** A requested block, with its finalization if the peer has one. */

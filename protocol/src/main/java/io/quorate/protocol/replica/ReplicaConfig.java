@@ -1,5 +1,6 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.protocol.consensus.BlockMemory;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -17,23 +18,29 @@ public record ReplicaConfig(
         MempoolConfig mempool,
         boolean doppelgangerCheck,
         boolean resumed,
-        Optional<Height> haltHeight) {
+        Optional<Height> haltHeight,
+        BlockMemory blockMemory) {
     /** A configuration without doppelganger check and halt height. */
     public ReplicaConfig(Genesis genesis, MempoolConfig mempool) {
-        this(genesis, mempool, false, false, Optional.empty());
+        this(genesis, mempool, false, false, Optional.empty(), BlockMemory.FULL);
     }
 
     public ReplicaConfig withDoppelgangerCheck(boolean check) {
-        return new ReplicaConfig(genesis, mempool, check, resumed, haltHeight);
+        return new ReplicaConfig(genesis, mempool, check, resumed, haltHeight, blockMemory);
     }
 
     /** This configuration for a replica that signs at once. */
     public ReplicaConfig resuming() {
-        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, true, haltHeight);
+        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, true, haltHeight, blockMemory);
     }
 
     /** This configuration with another halt height. */
     public ReplicaConfig haltingAt(Optional<Height> height) {
-        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, resumed, height);
+        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, resumed, height, blockMemory);
+    }
+
+    /** This configuration with another limit for the blocks that are not final. */
+    public ReplicaConfig withBlockMemory(BlockMemory memory) {
+        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, resumed, haltHeight, memory);
     }
 }

@@ -51,11 +51,11 @@ final class OfferRound {
     private record Blocks(Height oldest, Height head) {}
 
     /**
-     * A snapshot that is proven from genesis.
+     * A snapshot that is proven from genesis, from the trust anchor, or from both.
      *
      * @param author who sent this copy of the offer
      * @param servers all peers that offer a snapshot of the same block
-     * @param anchored whether it is also proven from the trust anchor
+     * @param anchored whether it is proven from the trust anchor
      */
     record Candidate(Offer offer, PeerId author, List<PeerId> servers, boolean anchored) {
         Height height() {
@@ -94,7 +94,7 @@ final class OfferRound {
         replies.put(from, new Blocks(reply.oldest(), reply.head()));
         reply.offer()
                 .filter(offer -> offer.header().height().isAfter(anchor.height()))
-                .ifPresent(offer -> verifier.verify(offer.path())
+                .ifPresent(offer -> anchor.checkPath(offer, verifier)
                         .ifPresentOrElse(
                                 refused -> peers.reject(from, PeerFault.INVALID_CERTIFICATE, refused.reason()),
                                 () -> add(from, reply, offer, now)));
@@ -105,14 +105,20 @@ final class OfferRound {
                 .filter(known -> known.offer().header().equals(offer.header()))
                 .findFirst()
                 .orElseGet(() -> new Candidate(offer, from, List.of(), false));
-        candidates.removeIf(known -> known.offer().header().equals(offer.header()));
         boolean anchored = before.anchored() || anchor.proves(reply, offer, verifier);
+        if (!anchored && !verifier.beginsAtGenesis(offer.path())) {
+            // Anybody could have made it. It is no fault, though: the peer may lack the epochs since the anchor.
+            return;
+        }
+        candidates.removeIf(known -> known.offer().header().equals(offer.header()));
         // One changed set bars all offers: a fork by former validators would show the set as unchanged.
         // Such a fork can claim any time, so only a proven block corrects this node's clock.
         expired |= anchor.hasExpired(
                 offer.set(), anchored ? BlockTime.max(now, offer.header().time()) : now);
-        // The epoch's first block in an offer can be checked only against the whole state.
-        boolean replaces = peers.isKnown(offer.set(), from) && !peers.isKnown(offer.set(), before.author());
+        // The epoch's first block in an offer can be checked only against the whole state, so known authors come first.
+        boolean isKnown = peers.isKnown(offer.set(), from);
+        boolean replaces =
+                isKnown == peers.isKnown(offer.set(), before.author()) ? hasBetterPath(offer, before.offer()) : isKnown;
         candidates.add(new Candidate(
                 replaces ? offer : before.offer(),
                 replaces ? from : before.author(),
@@ -123,6 +129,14 @@ final class OfferRound {
             candidates.sort(preference());
             candidates.remove(0);
         }
+    }
+
+    /** The restored node's receipts may have to begin with the path, so no single peer should make it long or useless. */
+    private boolean hasBetterPath(Offer offer, Offer other) {
+        boolean fromGenesis = verifier.beginsAtGenesis(offer.path());
+        return fromGenesis == verifier.beginsAtGenesis(other.path())
+                ? offer.path().size() < other.path().size()
+                : fromGenesis;
     }
 
     boolean isOver() {

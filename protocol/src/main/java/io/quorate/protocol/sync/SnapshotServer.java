@@ -17,13 +17,10 @@ import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StorageException;
-import io.quorate.protocol.receipt.ReceiptBuilder;
-import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Receipt.Step;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +50,6 @@ public final class SnapshotServer implements AutoCloseable {
     private static final long NANOS_PER_BYTE = 20;
 
     private final BlockStore store;
-    private final ReceiptBuilder proofs;
     private final SnapshotProver prover;
     private final SnapshotLayout layout;
     private final int partBytes;
@@ -68,13 +64,15 @@ public final class SnapshotServer implements AutoCloseable {
 
     private static final class Held {
         private final Offer offer;
+        private final boolean fromGenesis;
         private final SortedState state;
         private long supersededAt;
         private long leasedUntil;
         private long leasedByTrustedUntil;
 
-        Held(Offer offer, SortedState state) {
-            this.offer = offer;
+        Held(SnapshotProver.Prepared prepared, SortedState state) {
+            this.offer = prepared.offer();
+            this.fromGenesis = prepared.fromGenesis();
             this.state = state;
         }
     }
@@ -94,7 +92,6 @@ public final class SnapshotServer implements AutoCloseable {
             LongSupplier cpuNanos) {
         this.store = store;
         this.prover = new SnapshotProver(store, config.genesis());
-        this.proofs = new ReceiptBuilder(store, config.genesis());
         this.layout = layout;
         this.partBytes = config.partBytes();
         this.network = network;
@@ -107,10 +104,8 @@ public final class SnapshotServer implements AutoCloseable {
         Optional.ofNullable(snapshots.get(newest)).ifPresent(held -> held.supersededAt = ticks);
         newest = head.block().height();
         try {
-            BlockStore.ifReadable(() -> proofs.path(head.block().header(), head.epoch()))
-                    .ifPresent(path -> snapshots.put(
-                            newest,
-                            new Held(new Offer(path, head.block(), head.epoch().set()), state)));
+            BlockStore.ifReadable(() -> Optional.of(prover.prepare(head.block())))
+                    .ifPresent(prepared -> snapshots.put(newest, new Held(prepared, state)));
         } finally {
             if (!snapshots.containsKey(newest)) {
                 state.close();
@@ -207,20 +202,21 @@ public final class SnapshotServer implements AutoCloseable {
         Height oldest = store.oldest();
         Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
         boolean needed = query.bootstrap() || oldest.number() - 1 > query.head().number();
+        boolean trustsGenesisOnly =
+                query.head().equals(Height.ZERO) && query.trusted().equals(Height.ZERO);
         Optional<Offer> offer = Stream.of(query.staged(), newest)
-                .filter(height -> needed && height.isAfter(query.head()) && snapshots.containsKey(height))
+                .filter(height -> needed && height.isAfter(query.head()))
+                .flatMap(height -> Stream.ofNullable(snapshots.get(height)))
+                .filter(held -> held.fromGenesis || !trustsGenesisOnly)
                 .findFirst()
-                .flatMap(height -> lease(peer, height))
+                .flatMap(held -> lease(peer, held.offer.header().height()))
                 .map(held -> held.offer);
-        if (offer.isEmpty()) {
+        if (offer.isEmpty() || trustsGenesisOnly) {
             return new Reply(oldest, head, offer, Optional.empty(), List.of());
         }
-        BlockHeader target = offer.get().header();
-        if (query.trusted().equals(Height.ZERO)) {
-            List<Step> link = query.head().equals(Height.ZERO) ? List.of() : proofs.link(query.epoch(), target);
-            return new Reply(oldest, head, offer, Optional.empty(), link);
-        }
-        return prover.prove(offer.get(), Optional.of(query.trusted()));
+        return query.trusted().equals(Height.ZERO)
+                ? prover.prove(offer.get(), query.epoch())
+                : prover.prove(offer.get(), Optional.of(query.trusted()));
     }
 
     private SnapshotContent part(PeerId peer, Request request) {

@@ -37,8 +37,10 @@ public record SnapshotVerifier(Genesis genesis, SignatureScheme votes, Optional<
 
     /** Why a block is not accepted. */
     public enum Problem {
-        /** It does not follow from genesis. */
+        /** Its certificates are invalid, or do not follow from each other or from genesis. */
         INVALID,
+        /** Its proof begins at a later block than genesis, and no block is trusted. */
+        NEEDS_TRUSTED,
         /** It is below the trusted block. */
         OLDER,
         /** It is another block at the trusted height. */
@@ -56,8 +58,14 @@ public record SnapshotVerifier(Genesis genesis, SignatureScheme votes, Optional<
     public Optional<Rejection> verify(Reply proof, BlockTime now) {
         Offer offer = proof.offer().orElseThrow();
         ReceiptVerifier verifier = new ReceiptVerifier(genesis, votes, (kind, name) -> Optional.empty());
+        if (anchor().isGenesis() && proof.trusted().isPresent() && !verifier.beginsAtGenesis(offer.path())) {
+            return reject(
+                    Problem.NEEDS_TRUSTED,
+                    "the snapshot is not proven from genesis, but from block "
+                            + proof.trusted().get().header().height());
+        }
         Optional<Rejection> invalid =
-                verifier.verify(offer.path()).map(refused -> new Rejection(Problem.INVALID, refused.reason()));
+                anchor().checkPath(offer, verifier).map(refused -> new Rejection(Problem.INVALID, refused.reason()));
         if (invalid.isPresent()
                 || start().filter(pin -> !pin.is(offer.header())).isEmpty()) {
             return invalid;

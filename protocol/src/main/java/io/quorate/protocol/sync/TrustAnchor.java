@@ -3,6 +3,7 @@ package io.quorate.protocol.sync;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
 import io.quorate.protocol.types.BlockTime;
@@ -39,7 +40,20 @@ record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set,
                         new TrustAnchor(Height.ZERO, genesis.time(), Epoch.ZERO.next(), genesis.validators(), trusted));
     }
 
-    /** Whether a reply proves its offer from this anchor. The offer's path from genesis is verified already. */
+    /** Whether nothing but genesis is trusted. */
+    boolean isGenesis() {
+        return pin.isEmpty() && height.equals(Height.ZERO);
+    }
+
+    /**
+     * Checks an offer's path, and returns the first failed check, if any. Unless the path begins at genesis, the offer may
+     * still be invented from end to end: see {@link #proves}.
+     */
+    Optional<Outcome.Refused> checkPath(Offer offer, ReceiptVerifier verifier) {
+        return isGenesis() ? verifier.verify(offer.path()) : verifier.verifyFromFirst(offer.path());
+    }
+
+    /** Whether a reply proves its offer from this anchor. The offer has passed {@link #checkPath}. */
     boolean proves(Reply reply, Offer offer, ReceiptVerifier verifier) {
         if (pin.isEmpty()) {
             return verifier.links(height, set, reply.link(), offer.path());

@@ -12,7 +12,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.Samples;
-import io.quorate.protocol.gossip.CatchUp;
+import io.quorate.protocol.consensus.BlockMemory;
 import io.quorate.protocol.ingress.MessageFootprint;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -284,7 +284,7 @@ class LimitsTest {
 
     /** A block that a node could not hold would stop the chain, as no validator could vote for it or fetch it. */
     @Test
-    void theLargestBlockOfAnyEpochIsDecodedAndFitsIntoTheMemoryForDownloads() {
+    void theLargestBlockOfAnyEpochIsDecodedAndFitsIntoTheMemoryForOneBlock() {
         BlockLimits most = Parameters.MAX_LIMITS;
         int operations = most.operations() / most.transactions();
         Transaction shortest = filled(operations, 0);
@@ -299,7 +299,7 @@ class LimitsTest {
                 .isBetween(most.bytes() * 99L / 100, (long) most.bytes());
         assertThat(WireCodec.decode(WireCodec.encode(message), Limits.of(scheme(64))))
                 .isInstanceOf(Message.BlockResponse.class);
-        assertThat(MessageFootprint.of(message)).isLessThan(CatchUp.MAX_WAITING_BYTES);
+        assertThat(MessageFootprint.of(message)).isLessThan(BlockMemory.LARGEST_BLOCK);
     }
 
     private static Transaction filled(int operations, int moreBytes) {

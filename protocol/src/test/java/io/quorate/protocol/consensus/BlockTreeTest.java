@@ -36,7 +36,7 @@ class BlockTreeTest {
     private final List<Block> made = new ArrayList<>();
     private final Block head = block(10, new BlockId(Hash.ZERO));
     private final List<Block> journaled = new ArrayList<>();
-    private final BlockTree tree = new BlockTree(unused(), MerkleState.empty(), head, journaled::add);
+    private BlockTree tree = new BlockTree(unused(), MerkleState.empty(), head, BlockMemory.FULL, journaled::add);
 
     private static Application unused() {
         return (Application) Proxy.newProxyInstance(
@@ -93,9 +93,36 @@ class BlockTreeTest {
             loose.add(added(block(12 + i, samples.blockId())));
         }
         assertThat(heldBytes())
-                .isBetween(BlockTree.MAX_UNREFERENCED_BYTES / 2, BlockTree.MAX_UNREFERENCED_BYTES + 3_000_000);
+                .isBetween(BlockMemory.FULL.unreferenced() / 2, BlockMemory.FULL.unreferenced() + 3_000_000);
         assertThat(tree.holds(loose.get(0).id())).isFalse();
         assertThat(tree.holds(loose.get(99).id())).isTrue();
+    }
+
+    @Test
+    void aSmallNodeHoldsLess() {
+        tree = new BlockTree(unused(), MerkleState.empty(), head, BlockMemory.MINIMUM, journaled::add);
+        for (int i = 0; i < 50; i++) {
+            added(block(12 + i, samples.blockId()));
+        }
+        assertThat(heldBytes()).isLessThanOrEqualTo(16L << 20);
+
+        for (int i = 0; i < 50; i++) {
+            voted(added(block(11, head.id())));
+        }
+        assertThat(heldBytes()).isBetween(32L << 20, 64L << 20);
+    }
+
+    /** A node that cannot hold all blocks up to the next finalization would never get past them. */
+    @Test
+    void aLargeNodeProposesNoMoreThanTheSmallestCanHold() {
+        Block tip = head;
+        long beforeLast = 0;
+        while (!tree.isBacklogged(tip)) {
+            beforeLast = heldBytes();
+            tip = added(certified(block(tip.height().number() + 1, tip.id())));
+        }
+
+        assertThat(beforeLast + BlockMemory.LARGEST_BLOCK).isLessThanOrEqualTo(BlockMemory.MINIMUM.bytes());
     }
 
     @Test
@@ -111,7 +138,7 @@ class BlockTreeTest {
             tree.add(CheckedBlock.good(block(12 + i, samples.blockId())));
         }
         assertThat(below).allMatch(block -> tree.holds(block.id()));
-        assertThat(heldBytes()).isLessThanOrEqualTo(BlockTree.MAX_BYTES);
+        assertThat(heldBytes()).isLessThanOrEqualTo(BlockMemory.FULL.bytes());
     }
 
     /** A replica that is behind receives the certificate first, then its block, then the block's ancestors. */
@@ -144,7 +171,7 @@ class BlockTreeTest {
             certified.add(block);
             tree.add(CheckedBlock.good(block));
         }
-        assertThat(heldBytes()).isLessThanOrEqualTo(BlockTree.MAX_BYTES);
+        assertThat(heldBytes()).isLessThanOrEqualTo(BlockMemory.FULL.bytes());
         assertThat(tree.holds(certified.get(0).id())).isTrue();
         assertThat(tree.holds(certified.get(79).id())).isFalse();
     }
@@ -156,7 +183,7 @@ class BlockTreeTest {
         for (int i = 0; i < 80; i++) {
             voted.add(voted(added(block(11, head.id()))));
         }
-        assertThat(heldBytes()).isBetween(BlockTree.MAX_BYTES / 2, BlockTree.MAX_BYTES);
+        assertThat(heldBytes()).isBetween(BlockMemory.FULL.bytes() / 2, BlockMemory.FULL.bytes());
         assertThat(tree.holds(voted.get(0).id())).isFalse();
 
         certified(voted.get(79));
@@ -187,7 +214,7 @@ class BlockTreeTest {
             tree.addExecuted(parent, result());
             executed++;
         }
-        assertThat(executed).isEqualTo((int) (BlockTree.MAX_BYTES / 2 / RESULT.length));
+        assertThat(executed).isEqualTo((int) (BlockMemory.FULL.bytes() / 2 / RESULT.length));
         tree.advance(tree.path(parent.id()).blocks().get(0));
         assertThat(tree.isBacklogged(parent)).as("final blocks don't count").isFalse();
     }
@@ -218,7 +245,7 @@ class BlockTreeTest {
         assertThat(tree.path(parent).blocks()).hasSize(BlockTree.MAX_UNCERTIFIED_BLOCKS + 100);
 
         // After a restart the journal restores blocks before their certificates.
-        BlockTree again = new BlockTree(unused(), MerkleState.empty(), head, journaled::add);
+        BlockTree again = new BlockTree(unused(), MerkleState.empty(), head, BlockMemory.FULL, journaled::add);
         blocks().forEach(again::restore);
         assertThat(again.path(parent).blocks()).hasSize(BlockTree.MAX_UNCERTIFIED_BLOCKS + 100);
 
@@ -273,14 +300,14 @@ class BlockTreeTest {
     }
 
     private long lookupsOverTheLimit(int waiting) {
-        BlockTree behind = new BlockTree(unused(), MerkleState.empty(), head, journaled::add);
+        BlockTree behind = new BlockTree(unused(), MerkleState.empty(), head, BlockMemory.FULL, journaled::add);
         for (int i = 0; i < waiting; i++) {
             Block block = block(100 + i, samples.blockId(), List.of());
             behind.keep(block.id(), new View(100 + i), Reason.CERTIFIED);
             behind.add(CheckedBlock.good(block));
         }
         long before = behind.lookups();
-        for (long bytes = 0; bytes < 2 * BlockTree.MAX_BYTES; bytes += RESULT.length) {
+        for (long bytes = 0; bytes < 2 * BlockMemory.FULL.bytes(); bytes += RESULT.length) {
             behind.addExecuted(block(11, head.id(), List.of()), result());
         }
         return behind.lookups() - before;
@@ -293,7 +320,7 @@ class BlockTreeTest {
             gap.add(block(11 + i, parent, List.of()));
             parent = gap.get(i).id();
         }
-        BlockTree behind = new BlockTree(unused(), MerkleState.empty(), head, journaled::add);
+        BlockTree behind = new BlockTree(unused(), MerkleState.empty(), head, BlockMemory.FULL, journaled::add);
         BlockId lowest = parent;
         for (int i = 0; i < live; i++) {
             Block block = block(61 + i, parent, List.of());

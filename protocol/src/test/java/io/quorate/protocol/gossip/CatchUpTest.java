@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
+import io.quorate.protocol.consensus.BlockMemory;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.Verified;
+import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Height;
@@ -58,7 +60,7 @@ class CatchUpTest {
                             ? Optional.empty()
                             : Optional.of(block(height).header());
                 });
-        return new CatchUp(peers, network, store, haltHeight);
+        return new CatchUp(peers, network, store, haltHeight, BlockMemory.FULL.downloads());
     }
 
     @BeforeEach
@@ -422,6 +424,17 @@ class CatchUpTest {
         }
 
         assertThat(network.sent).hasSizeLessThanOrEqualTo(5);
+    }
+
+    @Test
+    void blocksThatExceedTheMemoryForDownloadsAreDropped() {
+        CatchUp small = new CatchUp(peers, network, new MemoryBlockStore(), Optional.empty(), 100_000);
+        for (long height = 1; height <= 200; height++) {
+            small.keep(Verified.trusted(CheckedBlock.good(block(height))), block(0));
+        }
+
+        assertThat(small.take(block(1).id()::equals)).isPresent();
+        assertThat(small.take(block(200).id()::equals)).isEmpty();
     }
 
     private void claims(PeerId peer, long height) {

@@ -120,6 +120,16 @@ final class DamageableStore implements BlockStore {
     }
 
     @Override
+    public Optional<Receipt.Step> epochProof(Epoch epoch) {
+        return store.epochProof(epoch);
+    }
+
+    @Override
+    public void putEpochProof(Receipt.Step proof) {
+        store.putEpochProof(proof);
+    }
+
+    @Override
     public List<Receipt.Step> origin() {
         return store.origin();
     }

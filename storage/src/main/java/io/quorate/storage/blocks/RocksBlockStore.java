@@ -304,6 +304,22 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     @Override
+    public Optional<Receipt.Step> epochProof(Epoch epoch) {
+        return read(Column.EPOCHS, Records.proofKey(epoch), StoredForms::steps).map(steps -> steps.get(0));
+    }
+
+    @Override
+    public void putEpochProof(Receipt.Step proof) {
+        BlockHeader header = proof.header();
+        try (Database.Changes changes = database.new Changes()) {
+            changes.put(Column.EPOCHS, Records.proofKey(header.epoch()), StoredForms.encodeSteps(List.of(proof)));
+            // Peers that catch up get it with the block.
+            changes.put(Column.CERTIFICATES, Records.key(header.height()), StoredForms.encode(proof.certificate()));
+            pendingWrite.run(WRITE_TARGET, changes::write);
+        }
+    }
+
+    @Override
     public List<Receipt.Step> origin() {
         return read(Column.META, ORIGIN, StoredForms::steps).orElse(List.of());
     }
@@ -414,9 +430,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         listener = newListener;
     }
 
-    /** The size of the state's tables, in bytes. A compaction may write as much again. */
+    /** The size of the state's tables and of its tree's files, in bytes. Thread-safe. */
     public long stateBytes() {
-        return database.tableBytes(Column.STATE) + database.tableBytes(Column.TRANSACTIONS);
+        return database.tableBytes(Column.STATE) + database.tableBytes(Column.TRANSACTIONS) + recent.treeBytes();
     }
 
     @Override

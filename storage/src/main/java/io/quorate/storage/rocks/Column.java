@@ -23,7 +23,10 @@ public enum Column {
     CERTIFICATES("certificates"),
     /** The entries of {@link IndexedTransaction}, without the newest: see {@code RecentState}. */
     TRANSACTIONS("transactions"),
-    /** Epoch 8 to block id 32, height 8, time 8, state root 32, validator set. */
+    /**
+     * Epoch 8 to block id 32, height 8, time 8, state root 32, validator set. Epoch 8 and the byte 1 to the epoch's proof,
+     * as {@code Steps} with one step.
+     */
     EPOCHS("epochs"),
     /** Epoch 8, view 8, kind 1 to a certificate of the evidence window. */
     ARCHIVE("archive"),

@@ -30,6 +30,11 @@ public record RocksLimits(long cacheBytes, long writeBufferBytes, long checkpoin
         }
     }
 
+    /** The limits of a store that is being restored in this many bytes outside the heap. It takes no checkpoints. */
+    public static RocksLimits forRestoring(long bytes) {
+        return new RocksLimits(bytes, bytes / 2, DEFAULT.checkpointBytes, DEFAULT.openFiles);
+    }
+
     /** The limits of a store that may take this many bytes outside the heap. At most half of them are direct memory. */
     public static RocksLimits within(long bytes) {
         long checkpoint = Math.min(bytes / 3, MAX_BUFFER_BYTES);

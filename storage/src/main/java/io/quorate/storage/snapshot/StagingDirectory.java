@@ -6,6 +6,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.Directories;
+import io.quorate.storage.rocks.RocksLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,15 @@ import java.util.Optional;
 /**
  * The directory {@code restoring} of a base path, in which a {@link StoreRestorer} builds a store. Once that is sealed, {@link
  * #install} moves it to its place. A crash at any point leaves the old store or the sealed one. Not thread-safe.
+ *
+ * @param limits those of the store while it is being restored
  */
-public record StagingDirectory(BasePath base, ChainId chain) implements StagingStore.Area {
+public record StagingDirectory(BasePath base, ChainId chain, RocksLimits limits) implements StagingStore.Area {
+    /** The directory for a command, or for a caller that does not open the store. */
+    public StagingDirectory(BasePath base, ChainId chain) {
+        this(base, chain, RocksLimits.DEFAULT);
+    }
+
     static Path in(BasePath base) {
         return base.root().resolve(BasePath.STAGING);
     }
@@ -28,7 +36,7 @@ public record StagingDirectory(BasePath base, ChainId chain) implements StagingS
 
     @Override
     public StoreRestorer open() {
-        return StoreRestorer.open(base, chain);
+        return StoreRestorer.open(base, chain, limits);
     }
 
     @Override

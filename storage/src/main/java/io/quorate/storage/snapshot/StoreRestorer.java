@@ -34,21 +34,21 @@ import java.util.Optional;
 /**
  * Writes a store that begins with a snapshot instead of genesis: first the state, in parts, then the block that it
  * follows. The store grows in the {@link StagingDirectory}, and moves to its place when it is complete. So an
- * interrupted restore can resume, and is never mistaken for a complete store. Nothing is verified here. Not
- * thread-safe.
+ * interrupted restore can resume, and is never mistaken for a complete store. Only the root of the whole
+ * state is verified here. Not thread-safe.
  */
 public final class StoreRestorer implements StagingStore {
 
     private static final byte[] PROGRESS = "restoring".getBytes(StandardCharsets.US_ASCII);
-    private static final long CACHE_BYTES = 16L << 20;
 
     private final BasePath base;
     private final Database database;
-    private final StateCache cache = new StateCache(CACHE_BYTES);
+    private final StateCache cache;
     private boolean open = true;
 
-    private StoreRestorer(BasePath base, Database database) {
+    private StoreRestorer(BasePath base, Database database, RocksLimits limits) {
         this.base = base;
+        this.cache = new StateCache(limits.cacheBytes() / 3);
         this.database = database;
     }
 
@@ -62,8 +62,12 @@ public final class StoreRestorer implements StagingStore {
         RocksBlockStore.refuseRemains(base);
     }
 
-    /** Begins to restore the store of a base path, or resumes after an interruption. */
-    public static StoreRestorer open(BasePath base, ChainId chain) {
+    /**
+     * Begins to restore the store of a base path, or resumes after an interruption.
+     *
+     * @param limits those of its database. It also caches entries on the heap, in a third of that memory
+     */
+    public static StoreRestorer open(BasePath base, ChainId chain, RocksLimits limits) {
         checkReplaceable(base);
         base.create();
         Path directory = StagingDirectory.in(base);
@@ -74,9 +78,9 @@ public final class StoreRestorer implements StagingStore {
         BasePath own = BasePath.open(directory);
         boolean opened = false;
         try {
-            Database database = Database.open(own.database(), base.libraryFallback(), RocksLimits.DEFAULT);
+            Database database = Database.open(own.database(), base.libraryFallback(), limits);
             RocksBlockStore.checkChain(own, database, chain);
-            StoreRestorer restorer = new StoreRestorer(own, database);
+            StoreRestorer restorer = new StoreRestorer(own, database, limits);
             opened = true;
             if (restorer.progress().isPresent()
                     || restorer.last(new byte[] {0}, new byte[] {-1}).isEmpty()) {
@@ -85,7 +89,7 @@ public final class StoreRestorer implements StagingStore {
             // The end was interrupted, before the store was sealed.
             restorer.close();
             staging.discard();
-            return open(base, chain);
+            return open(base, chain, limits);
         } finally {
             if (!opened) {
                 own.close();
@@ -151,7 +155,9 @@ public final class StoreRestorer implements StagingStore {
         Block head = beginning.head();
         EpochStart epoch = beginning.epoch();
         StateRange pages = StagingStore.treeRange();
-        buildTree();
+        if (!buildTree().equals(head.header().stateRoot())) {
+            throw abandon(head);
+        }
         try (Database.Changes changes = database.new Changes()) {
             put(changes, beginning.genesis().block());
             beginning.genesis().next().ifPresent(first -> put(changes, first));
@@ -178,6 +184,17 @@ public final class StoreRestorer implements StagingStore {
         }
         close();
         BasePath.writeDurably(base.root(), BasePath.SEAL, head.height().number() + "\n");
+    }
+
+    /** Without its progress the store is not resumed: see {@link #open}. */
+    private StorageException abandon(Block head) {
+        try (Database.Changes changes = database.new Changes()) {
+            changes.delete(Column.META, PROGRESS);
+            changes.writeDurably();
+        }
+        return new StorageException(
+                "the state that was written to " + base.root() + " does not match the root of block " + head.height()
+                        + ", and will not be used: check the disk and the memory of this machine, then try again");
     }
 
     private static void put(Database.Changes changes, Block block) {

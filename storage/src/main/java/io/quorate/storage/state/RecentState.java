@@ -194,6 +194,11 @@ public final class RecentState implements MerkleState, AutoCloseable {
         return new PinnedState(disk, layers, height);
     }
 
+    /** The size of the files of the last checkpoint's tree, in bytes. Thread-safe. */
+    public long treeBytes() {
+        return disk.treeBytes();
+    }
+
     /** What is wrong with the tree. The next checkpoint rebuilds it. */
     public Optional<String> treeDamage() {
         return disk.treeDamage();

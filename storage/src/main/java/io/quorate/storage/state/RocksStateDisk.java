@@ -57,6 +57,10 @@ public final class RocksStateDisk implements StateDisk, AutoCloseable {
         return tree.acquire();
     }
 
+    long treeBytes() {
+        return tree.bytes();
+    }
+
     /** What is wrong with the tree, until it is rebuilt. */
     synchronized Optional<String> treeDamage() {
         return treeDamage;

@@ -94,6 +94,11 @@ public final class TreeStore implements AutoCloseable {
                 .toList();
     }
 
+    /** The size of the files of the newest tree, in bytes. */
+    public synchronized long bytes() {
+        return current.files().stream().mapToLong(file -> file.bytes().limit()).sum();
+    }
+
     /**
      * Applies a delta atomically and durably, and deletes the files that are no longer needed.
      *

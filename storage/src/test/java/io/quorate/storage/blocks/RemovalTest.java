@@ -6,16 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.StoredSamples;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.state.StateView;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -64,6 +68,50 @@ class RemovalTest {
                 } else {
                     assertWhole(store, commit);
                 }
+            }
+        }
+    }
+
+    @Test
+    void theProofOfAnEpochIsServedWithItsBlockAndOutlivesIt() {
+        try (BasePath base = BasePath.open(directory)) {
+            Step proof;
+            try (RocksBlockStore store = filled(base)) {
+                BlockHeader header = commits.get(7).block().header();
+                proof = new Step(header, StoredSamples.certificate(new Random(1)), StoredSamples.set(1));
+                store.putEpochProof(proof);
+                assertThat(store.finalization(header.height())).contains(proof.certificate());
+
+                store.pruneBlocks(BELOW, 1_000);
+                assertGone(store, commits.get(7));
+            }
+            try (RocksBlockStore store = open(base)) {
+                assertThat(store.epochProof(proof.header().epoch())).contains(proof);
+                assertThat(store.epochProof(proof.header().epoch().next())).isEmpty();
+            }
+        }
+    }
+
+    /** The node's disk reserve is computed from this size. */
+    @Test
+    void theSizeOfTheStateIncludesTheFilesOfItsTree() throws IOException {
+        try (BasePath base = BasePath.open(directory)) {
+            long withTree;
+            try (RocksBlockStore store = filled(base)) {
+                store.writeState();
+            }
+            try (RocksBlockStore store = RocksBlockStore.openReadOnly(base, StoredSamples.CHAIN, RocksLimits.SMALL)) {
+                withTree = store.stateBytes();
+            }
+            long treeBytes = 0;
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(base.database(), "tree-*")) {
+                for (Path file : files) {
+                    treeBytes += Files.size(file);
+                    Files.delete(file);
+                }
+            }
+            try (RocksBlockStore store = RocksBlockStore.openReadOnly(base, StoredSamples.CHAIN, RocksLimits.SMALL)) {
+                assertThat(withTree - store.stateBytes()).isPositive().isEqualTo(treeBytes);
             }
         }
     }

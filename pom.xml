@@ -62,7 +62,6 @@
     <caffeine.version>3.3.1</caffeine.version>
     <httpcore.version>5.5.1</httpcore.version>
     <jmdns.version>3.6.5</jmdns.version>
-    <jctools.version>4.0.7</jctools.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <json-schema.version>1.5.9</json-schema.version>
   </properties>
@@ -306,11 +305,6 @@
         <groupId>org.jmdns</groupId>
         <artifactId>jmdns</artifactId>
         <version>${jmdns.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jctools</groupId>
-        <artifactId>jctools-core</artifactId>
-        <version>${jctools.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

@@ -47,7 +47,6 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -92,9 +91,6 @@ public final class Chain implements Application {
     private static final Refusal INDEX_UNREADABLE = new Refusal(
             RefusalCode.INTERNAL.name(),
             "this node cannot read its transaction index: submit the transaction to another node");
-
-    /** How much the clocks of nodes may differ from the time of blocks. */
-    private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
 
     /**
      * Maximum work of the transactions of a block, in the units of {@link Price}. The limits in the header do not bound
@@ -411,19 +407,6 @@ public final class Chain implements Application {
                 .map(operation -> Operation.envelope(operation).getModule())
                 .distinct()
                 .toList();
-    }
-
-    /** It has expired, expires too late, or has an operation that fails its check. */
-    @Override
-    public boolean isFutile(Transaction transaction, BlockTime now) {
-        try {
-            return now.isAfter(transaction.expiry().plus(CLOCK_MARGIN))
-                    || transaction.expiry().isAfter(now.plus(TransactionWindow.MAX_AHEAD.plus(CLOCK_MARGIN)))
-                    || check(modules.newest(), transaction, operation -> {}).isPresent();
-        } catch (Error e) {
-            // An error in the check of a module must not end the thread of the caller.
-            return true;
-        }
     }
 
     /** Checks the operations without state, and passes on those that are valid. */

@@ -327,7 +327,8 @@ class ModuleFaultsTest {
             };
             assertThat(execute(transaction(FAULTY))).isInstanceOf(Application.Outcome.Invalid.class);
         }
-        assertThat(chain.isFutile(transaction(call("overflow")), NOW)).isTrue();
+        assertThat(new GuardedApplication(chain).withhold(state, NOW, transaction(call("overflow"))))
+                .isPresent();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.limits.LimitTree;
 import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.p2p.FailedConnection;
+import io.quorate.node.p2p.FaultReport;
 import io.quorate.node.p2p.NetworkConfig;
 import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;
@@ -27,6 +28,7 @@ import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
@@ -59,7 +61,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -149,7 +150,7 @@ public final class ByzantineNode implements Network {
         }
     }
 
-    /** Repeats the first votes and certificates that it received for ever: 3,200 a second, less than a flood. */
+    /** Repeats the first votes and certificates that it received for ever: 3,200 a second. */
     private final class Repeater implements Adversary {
         private static final int MAX_KEPT = 64;
 
@@ -226,10 +227,9 @@ public final class ByzantineNode implements Network {
         TimerQueue timers = new TimerQueue(System::nanoTime);
         CertifiedSubjects certified = new CertifiedSubjects(published::position);
         VerifierPool verifierPool = new VerifierPool(
-                new Ingress(verifier, key -> false, certified),
+                new Ingress(verifier, key -> false, certified, TransactionCheck.NONE),
                 inbox,
                 peer -> ResourceScope.validatorOf(peer.toString()).connection(""),
-                transaction -> false,
                 () -> true,
                 1,
                 network.limits());
@@ -300,8 +300,8 @@ public final class ByzantineNode implements Network {
         }
 
         @Override
-        public void banned(PeerId peer, PeerFault peerFault, String reason, Duration time) {
-            System.out.println("bans " + peer + ": " + reason);
+        public void faulted(FaultReport report) {
+            System.out.println("fault of " + report.peer() + ": " + report.reason());
         }
     }
 

@@ -17,10 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs one Byzantine validator among four real processes. */
@@ -118,58 +116,31 @@ class ByzantineValidatorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"forge-certificates", "frame", "forge-evidence"})
-    void aForgerIsBannedAndFinalityContinues(String character) throws Exception {
+    void aForgerLosesItsConnectionsButIsNotBannedAndFinalityContinues(String character) throws Exception {
         startWithDaveAs(character);
+        String closed = "closed the connection to "
+                + PeerIds.of(DAVE.node().publicKey()).text();
         for (Member member : honest) {
             Await.until(
-                    member.name() + " to ban dave",
+                    member.name() + " to disconnect dave",
                     testNetwork::toString,
-                    () -> metric(member, "peer_bans_total{reason=\"invalid_") >= 1 && hasBannedDave(member));
+                    () -> metric(member, "peer_faults_total{reason=\"invalid_") >= 1
+                            && testNetwork.process(member).out().contains(closed));
         }
         assertHonestNodesFinalize();
         assertNobodyIsAccused();
+        for (Member member : honest) {
+            assertThat(metric(member, "peer_bans_total")).as(member.name()).isZero();
+        }
     }
 
+    /** network.md, Defence: neither a rate, nor a repetition, nor an unrequested block is a fault. */
     @ParameterizedTest
-    @CsvSource({"flood, flood", "push, unrequested", "repeat, replay"})
-    void aFloodingPeerIsBannedAndFinalityContinues(String character, String reason) throws Exception {
-        startWithDaveAs(character);
+    @ValueSource(strings = {"flood", "push", "repeat", "replay"})
+    void aFloodingValidatorIsNotPenalizedAndFinalityContinues(String character) throws Exception {
+        repeatedOrExaggeratedMessagesAreHarmless(character);
         for (Member member : honest) {
-            Await.until(
-                    member.name() + " to ban dave",
-                    testNetwork::toString,
-                    () -> metric(member, "peer_bans_total{reason=\"" + reason + "\"}") >= 1 && hasBannedDave(member));
-        }
-        assertHonestNodesFinalize();
-        assertNobodyIsAccused();
-        for (Member member : honest) {
-            assertThat(metric(member, "peer_bans_total"))
-                    .as("dave, once or again, and nobody else")
-                    .isBetween(1.0, 2.0);
-        }
-    }
-
-    /** Whether dave was banned, according to the log. The metric does not name the peer. */
-    private boolean hasBannedDave(Member member) {
-        String dave = PeerIds.of(DAVE.node().publicKey()).text();
-        return testNetwork.process(member).out().contains("banned " + dave);
-    }
-
-    /**
-     * network.md, Defence: a moderate number of repeated messages is no fault. This validator repeats 20 messages a
-     * second to each peer. Some of them are blocks that nobody requested, for which it may be banned at any time.
-     */
-    @Test
-    void moderateRepetitionIsHarmlessAndNotBanned() throws Exception {
-        repeatedOrExaggeratedMessagesAreHarmless("replay");
-        for (Member member : honest) {
-            testNetwork.awaitEpoch(member, 4); // by then, its first messages are old
-            assertThat(metric(member, "peer_bans_total{reason=\"replay\"}"))
-                    .as(member.name())
-                    .isZero();
-            assertThat(testNetwork.process(member).out().lines().filter(line -> line.contains("banned 12D3")))
-                    .allMatch(line ->
-                            line.contains(PeerIds.of(DAVE.node().publicKey()).text()));
+            assertThat(metric(member, "peer_faults_total")).as(member.name()).isZero();
         }
     }
 

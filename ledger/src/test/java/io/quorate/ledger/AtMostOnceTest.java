@@ -66,20 +66,6 @@ class AtMostOnceTest {
     }
 
     @Test
-    void aTransactionThatEveryStateRefusesIsFutile() {
-        BlockTime now = chain.time();
-        Duration hours = Duration.ofHours(2);
-        assertThat(chain.ledger().isFutile(chain.transaction(ANNA, OPERATION), now))
-                .isFalse();
-        assertThat(chain.ledger().isFutile(chain.transaction(ANNA, now.plus(MINUTE), OPERATION), now.plus(hours)))
-                .isTrue();
-        assertThat(chain.ledger().isFutile(chain.transaction(ANNA, now.plus(hours), OPERATION), now))
-                .isTrue();
-        assertThat(chain.ledger().isFutile(chain.transactionOf(ANNA, now.plus(MINUTE), List.of(new byte[0])), now))
-                .isTrue();
-    }
-
-    @Test
     void aTransactionExecutesUpToItsExpiry() {
         Transaction transaction = chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION);
         BlockTime expiry = transaction.expiry();

@@ -236,7 +236,7 @@ public final class ConsensusAnswers {
             @Doc("validators that are disconnected or unresponsive")
             List<NamedValidator> notConnected,
 
-            @Doc("those in notConnected that this node has banned")
+            @Doc("those in notConnected that this node's operator has banned")
             List<BannedValidator> banned,
 
             @Doc("those in notConnected whose node is connected with a key other than the one on chain")
@@ -253,6 +253,9 @@ public final class ConsensusAnswers {
 
             @Doc("members and guests whose transactions this validator delays, since its blocks with them are rejected")
             List<IsolatedSubmitter> isolated,
+
+            @Doc("members that exceeded their share of this node, or committed a fault, in the last minute")
+            List<Offender> offenders,
 
             @Doc("offset of the local clock from those of most validators; positive if ahead")
             long clockAheadMillis,
@@ -309,6 +312,15 @@ public final class ConsensusAnswers {
 
             @Doc("signatures in its recent messages, per second")
             long signaturesPerSecond) {}
+
+    public record Offender(
+            @Doc("the name of the member") String member,
+
+            @Doc("the resources whose share it exceeded, as in the metric limit_exceeded_total")
+            List<String> exceeded,
+
+            @Doc("the faults of its nodes, as in the metric peer_faults_total")
+            List<String> faults) {}
 
     public record BannedValidator(
             NamedValidator member,

@@ -53,7 +53,7 @@ public final class NodeAnswers {
             @Doc("bytes received from it") long bytesIn,
             @Doc("bytes sent to it") long bytesOut,
 
-            @Doc("penalty score; it halves every ten minutes, and the peer is banned at 100")
+            @Doc("penalty score; it halves every ten minutes, the peer is banned at 100, and a member's node has none")
             int penaltyScore) {}
 
     public record Rotated(

@@ -24,6 +24,12 @@ public final class Logging {
     /** Well below the five seconds that a node has to stop. */
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
+    /**
+     * Control characters, and those that end a line or reverse the direction of text. A message may quote a peer, a client
+     * or a module, and none of them may forge a log line or command the terminal. The JSON format escapes instead.
+     */
+    private static final String UNPRINTABLE = "[\\x00-\\x1f\\x7f-\\x9f\\u2028-\\u202e\\u2066-\\u2069]";
+
     private Logging() {}
 
     private static LoggerContext context() {
@@ -78,7 +84,7 @@ public final class Logging {
                 .forEach(logger -> logger.setLevel(null));
     }
 
-    private static Encoder<ILoggingEvent> encoder(LogConfig.Format format, LoggerContext context) {
+    static Encoder<ILoggingEvent> encoder(LogConfig.Format format, LoggerContext context) {
         if (format == LogConfig.Format.JSON) {
             JsonEncoder json = new JsonEncoder();
             json.setContext(context);
@@ -94,7 +100,8 @@ public final class Logging {
         PatternLayoutEncoder text = new PatternLayoutEncoder();
         text.setContext(context);
         text.setCharset(StandardCharsets.UTF_8);
-        text.setPattern("%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %-10logger{0} %msg%n%ex");
+        text.setPattern(
+                "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %-10logger{0} %replace(%msg){'" + UNPRINTABLE + "', '?'}%n%ex");
         text.start();
         return text;
     }

@@ -2,6 +2,7 @@ package io.quorate.cli.status;
 
 import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.Offender;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.SpentBudget;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
@@ -148,7 +149,7 @@ record Diagnosis(Health health, Validators set) {
         }
         List<String> steps = new ArrayList<>();
         for (BannedValidator banned : health.banned()) {
-            steps.add("check this node's log for why it banned the node of "
+            steps.add("an operator of this node has banned the node of "
                     + banned.member().label() + " (quorate peers ban " + banned.peer() + " --time 1s lifts the ban)");
         }
         if (!health.wrongKey().isEmpty()) {
@@ -180,6 +181,12 @@ record Diagnosis(Health health, Validators set) {
                 steps.add("only if it is faulty, and the other connected validators are a quorum: quorate peers ban "
                         + peer);
             }
+        }
+        if (!health.offenders().isEmpty()) {
+            steps.add("notify the operators of "
+                    + health.offenders().stream().map(Offender::member).collect(Collectors.joining(", "))
+                    + "; this node protects itself, but if that goes on, the members can propose an expulsion"
+                    + " (docs/operate/membership.md)");
         }
         for (WrongClock wrong : health.wrongClocks()) {
             steps.add("synchronise the clock of " + wrong.member().label());
@@ -326,6 +333,16 @@ record Diagnosis(Health health, Validators set) {
         for (var validator : health.flooding()) {
             lines.add("flooding    " + validator.member().label() + " sends " + validator.signaturesPerSecond()
                     + " signatures per second, far more than the chain needs");
+        }
+        for (Offender offender : health.offenders()) {
+            if (!offender.exceeded().isEmpty()) {
+                lines.add("throttled   " + offender.member() + " exceeded its share of "
+                        + String.join(", ", offender.exceeded()) + " in the last minute");
+            }
+            if (!offender.faults().isEmpty()) {
+                lines.add("faulty      " + offender.member() + " sent invalid content in the last minute: "
+                        + String.join(", ", offender.faults()));
+            }
         }
         for (var validator : health.wrongClocks()) {
             lines.add("clock       " + validator.member().label() + " is " + offset(validator.aheadMillis())

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import io.quorate.node.config.LogConfig;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
@@ -60,5 +62,17 @@ class LoggingTest {
         assertThat(level("quorate.peers")).isEqualTo(Level.INFO);
         assertThat(level("io.quorate.node.p2p.Dialer")).isEqualTo(Level.TRACE);
         assertThat(level("io.netty.handler")).isEqualTo(Level.WARN);
+    }
+
+    @Test
+    void quotedTextCanNeitherForgeALineNorCommandTheTerminal() {
+        Object[] ofPeer = {"x\n2026-01-01 ERROR forged \u001b[2J\u202e Z\u00fcrich"};
+        LoggingEvent event =
+                new LoggingEvent("", context.getLogger("quorate.peers"), Level.WARN, "said {}", null, ofPeer);
+
+        byte[] line = Logging.encoder(LogConfig.Format.TEXT, context).encode(event);
+
+        assertThat(new String(line, StandardCharsets.UTF_8))
+                .endsWith("said x?2026-01-01 ERROR forged ?[2J? Z\u00fcrich\n");
     }
 }

@@ -65,6 +65,20 @@ class DiagnosisTest {
     }
 
     @Test
+    void aMemberThatIsThrottledOrFaultyIsNamed() {
+        var offender = health.putArray("offenders").addObject().put("member", "mallory");
+        offender.putArray("exceeded").add("admission_time").add("peer_frames");
+        offender.putArray("faults").add("malformed");
+
+        assertThat(diagnosis().lines())
+                .contains(
+                        "throttled   mallory exceeded its share of admission_time, peer_frames in the last minute",
+                        "faulty      mallory sent invalid content in the last minute: malformed");
+        assertThat(diagnosis().advice()).startsWith("notify the operators of mallory");
+        assertThat(diagnosis().isHealthy()).isTrue();
+    }
+
+    @Test
     void aMemberThatHasUsedUpItsBudgetIsNamed() {
         health.putArray("spentBudgets")
                 .addObject()
@@ -203,7 +217,7 @@ class DiagnosisTest {
                 .noneMatch(line -> line.startsWith("missing"));
         assertThat(diagnosis().advice())
                 .isEqualTo(
-                        "check this node's log for why it banned the node of bob (quorate peers ban 12D3bob --time 1s lifts the ban)");
+                        "an operator of this node has banned the node of bob (quorate peers ban 12D3bob --time 1s lifts the ban)");
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.quorate.node.limits.ResourceScope.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.LongUnaryOperator;
+import java.util.function.BiFunction;
 
 /**
  * The numbers of one {@link Resource}.
@@ -52,9 +52,9 @@ public record Limit(Map<Level, Long> amounts, Duration burst, Duration maxWait) 
     }
 
     /** A copy with each amount changed. */
-    Limit map(LongUnaryOperator change) {
+    Limit map(BiFunction<Level, Long, Long> change) {
         Map<Level, Long> changed = new HashMap<>(amounts);
-        changed.replaceAll((level, amount) -> change.applyAsLong(amount));
+        changed.replaceAll(change);
         return new Limit(changed, burst, maxWait);
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 public final class LimitTree {
     private final Clocks clocks;
     private final MemoryBudget memory;
+    private final Offenders offenders;
     private final Map<Resource, Capacity> capacities = new ConcurrentHashMap<>();
     private final Map<Resource, Rate> rates = new ConcurrentHashMap<>();
     private final Map<Counted, LongAdder> exceeded = new ConcurrentHashMap<>();
@@ -27,6 +28,12 @@ public final class LimitTree {
     public LimitTree(Clocks clocks, MemoryBudget memory) {
         this.clocks = clocks;
         this.memory = memory;
+        this.offenders = new Offenders(clocks.nanos());
+    }
+
+    /** The members that have recently exceeded their share or committed a fault. */
+    public Offenders offenders() {
+        return offenders;
     }
 
     /** The budget from which the limits in bytes follow. */
@@ -52,8 +59,11 @@ public final class LimitTree {
     }
 
     private Consumer<ResourceScope> counter(Resource resource) {
-        return scope -> exceeded.computeIfAbsent(new Counted(resource, scope.branch()), first -> new LongAdder())
-                .increment();
+        return scope -> {
+            exceeded.computeIfAbsent(new Counted(resource, scope.branch()), first -> new LongAdder())
+                    .increment();
+            offenders.exceeded(resource, scope);
+        };
     }
 
     /** How often scopes of one branch were refused, paused or evicted for a resource. */

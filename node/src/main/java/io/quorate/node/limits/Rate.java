@@ -67,6 +67,11 @@ public final class Rate {
         return clocks.nanos().getAsLong();
     }
 
+    /** The processor time that the calling thread has used, in nanoseconds. */
+    public long cpuNanos() {
+        return clocks.cpuNanos().getAsLong();
+    }
+
     /** The part of a scope's path from the ancestor with the limit on; empty if there is none. */
     private List<ResourceScope> limited(ResourceScope scope) {
         List<ResourceScope> path = scope.path();
@@ -144,12 +149,12 @@ public final class Rate {
             return 0;
         }
         long begin = nanos();
-        long cpuBegin = clocks.cpuNanos().getAsLong();
+        long cpuBegin = cpuNanos();
         long wait;
         try {
             task.run();
         } finally {
-            long cpu = clocks.cpuNanos().getAsLong() - cpuBegin;
+            long cpu = cpuNanos() - cpuBegin;
             long elapsed = scope.isReserved() ? 0 : nanos() - begin;
             wait = charge(scope, Math.max(cpu, Math.min(elapsed, MAX_SLOWDOWN * cpu)));
         }

@@ -69,6 +69,14 @@ public final class ReadThrottle extends ChannelDuplexHandler {
         }
     }
 
+    /** Pauses reading for the wait of another rate, unless it is paused already. */
+    public static void delay(Channel channel, long nanos) {
+        ChannelHandlerContext context = nanos > 0 ? channel.pipeline().context(ReadThrottle.class) : null;
+        if (context != null) {
+            ((ReadThrottle) context.handler()).pause(context, nanos);
+        }
+    }
+
     /** Number of pauses of a connection that have ended. If it is the same twice and none lasts, reading was not paused. */
     public static long pausesEnded(Channel channel) {
         ReadThrottle throttle = channel.pipeline().get(ReadThrottle.class);

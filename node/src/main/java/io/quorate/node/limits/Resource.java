@@ -7,6 +7,8 @@ import static io.quorate.node.limits.ResourceScope.Level.MEMBERS;
 import static io.quorate.node.limits.ResourceScope.Level.NODE;
 import static io.quorate.node.limits.ResourceScope.Level.NODES;
 import static io.quorate.node.limits.ResourceScope.Level.PUBLIC;
+import static io.quorate.node.limits.ResourceScope.Level.SIGNER;
+import static io.quorate.node.limits.ResourceScope.Level.VALIDATOR;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
@@ -32,8 +34,10 @@ public enum Resource {
     NEXT_EPOCH(Limit.of(NODE, mib(24)), mib(8)),
     /** Messages that wait for the thread of snapshots. */
     SNAPSHOT_QUEUE(Limit.NONE),
-    /** Messages that wait until a peer reads them. Never reduced: one member must not be able to take all. */
-    SEND_QUEUE(Limit.of(MEMBERS, mib(48)).and(MEMBER, mib(16)).and(PUBLIC, mib(32))),
+    /** Messages that wait until a peer reads them. At any size, one member has room for a block and cannot take all. */
+    SEND_QUEUE(
+            Limit.of(MEMBERS, mib(48)).and(MEMBER, mib(16)).and(PUBLIC, mib(32)),
+            Limit.of(MEMBERS, mib(24)).and(MEMBER, mib(12)).and(PUBLIC, mib(12))),
     /** Requests until they are answered, and their answers until they are sent. */
     RPC_BUFFERS(Limit.NONE),
     /** Messages that wait until the client of a WebSocket reads them. */
@@ -63,12 +67,19 @@ public enum Resource {
     // Spent, in processor time.
 
     /** Decrypting and decoding what peers send, on the threads that also read votes. The wait is far below their timeouts. */
-    PEER_READ_TIME(Limit.of(NODES, cores(0.5))
+    PEER_READ_TIME(Limit.of(VALIDATOR, cores(0.5))
+            .and(NODES, cores(0.25))
             .and(PUBLIC, cores(0.2))
             .and(HANDSHAKES, cores(0.2))
             .perSecond(ofSeconds(2), ofSeconds(2))),
-    /** Signature checks on a validator. Members are not limited: they take turns on threads of their own. */
-    VERIFY_TIME(Limit.of(PUBLIC, cores(0.25)).perSecond(ofSeconds(2), ofSeconds(60))),
+    /** Signature checks on a validator. Validators are not limited, because their proposals must not wait; they take turns. */
+    VERIFY_TIME(Limit.of(NODES, cores(0.5)).and(PUBLIC, cores(0.25)).perSecond(ofSeconds(2), ofSeconds(60))),
+    /** Checking pending transactions (consensus.md, Admission). Each of a member's accounts gets an eighth of the machine. */
+    ADMISSION_TIME(Limit.of(SIGNER, eighthOfMachine())
+            .and(VALIDATOR, eighthOfMachine())
+            .and(NODES, eighthOfMachine())
+            .and(PUBLIC, cores(0.125))
+            .perSecond(ofSeconds(8), ofSeconds(8))),
     /** Reading requests and writing answers. */
     HTTP_TIME(Limit.of(PUBLIC, cores(0.25)).perSecond(ofSeconds(4), ofSeconds(60))),
     CALL_TIME(Limit.of(CLIENT, cores(1)).and(PUBLIC, cores(0.5)).perSecond(ofSeconds(4), ofSeconds(60))),
@@ -78,8 +89,11 @@ public enum Resource {
 
     /** New connections, each of which costs several threads some time even if it sends nothing. */
     CONNECTS(Limit.of(MEMBER, 1_000).and(PUBLIC, 1_000).and(HANDSHAKES, 1_000).perSecond(ofSeconds(4), ofSeconds(4))),
-    /** Messages of peers other than requested blocks. The replica looks at each. */
-    PEER_MESSAGES(Limit.of(PUBLIC, 10_000).perSecond(ofSeconds(1), ofSeconds(1))),
+    /** Frames of any kind. An honest peer forwards at most a fifth of a share for others: see {@code LinkBudget}. */
+    PEER_FRAMES(
+            Limit.of(VALIDATOR, 10_000).and(NODES, 6_500).and(PUBLIC, 10_000).perSecond(ofSeconds(4), ofSeconds(1))),
+    /** New peer records, whose signatures are checked on an event loop. Records over the share are ignored. */
+    PEER_RECORDS(Limit.of(VALIDATOR, 16).and(NODES, 16).and(PUBLIC, 64).perSecond(ofSeconds(16), ofSeconds(16))),
     /** Votes that are verified on an event loop, which costs less than waking a verifier. */
     INLINE_VOTES(Limit.of(MEMBER, 640).perSecond(ofMillis(200), ofMillis(200))),
     /** Other signatures that are verified there. Few, because votes come first. */
@@ -90,20 +104,25 @@ public enum Resource {
     @SuppressWarnings("ImmutableEnumChecker") // a record that copies its map
     private final Limit limit;
 
-    private final long least;
+    @SuppressWarnings("ImmutableEnumChecker") // as above
+    private final Limit least;
 
     Resource(Limit limit) {
-        this(limit, Long.MAX_VALUE);
+        this(limit, limit);
     }
 
     Resource(Limit limit, long least) {
+        this(limit, limit.map((level, full) -> least));
+    }
+
+    Resource(Limit limit, Limit least) {
         this.limit = limit;
         this.least = least;
     }
 
     /** The numbers of a node with this much memory. */
     Limit limit(MemoryBudget memory) {
-        return limit.map(full -> memory.scale(full, least));
+        return limit.map((level, full) -> memory.scale(full, least.amounts().getOrDefault(level, full)));
     }
 
     /** The full numbers, unless a server sets its own. */
@@ -122,5 +141,9 @@ public enum Resource {
     /** Nanoseconds of processor time in a second. */
     private static long cores(double count) {
         return Math.round(count * 1e9);
+    }
+
+    private static long eighthOfMachine() {
+        return cores(Math.max(2, Runtime.getRuntime().availableProcessors()) / 8.0);
     }
 }

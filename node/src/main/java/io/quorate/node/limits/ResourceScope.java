@@ -4,6 +4,7 @@ import io.quorate.node.transport.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A position in the tree of limits. It is a value: equal paths are one scope.
@@ -11,6 +12,7 @@ import java.util.Locale;
  * <pre>
  *   node - members    - member  - validator - connection
  *                               - nodes     - connection
+ *                               - signer
  *        - operator   - client
  *        - public     - network - host      - connection
  *        - handshakes - network - host
@@ -26,6 +28,8 @@ public final class ResourceScope {
         VALIDATOR,
         /** All other connections of a member. */
         NODES,
+        /** The transactions that a member signed, whichever peer delivers them. */
+        SIGNER,
         OPERATOR,
         /** The callers with one token, or those on this machine without any. */
         CLIENT,
@@ -73,6 +77,16 @@ public final class ResourceScope {
     /** The other connections of a member. Together they get as much as its validator. */
     public static ResourceScope nodesOf(String member) {
         return member(member).child(Level.NODES, "");
+    }
+
+    /**
+     * The transactions that a member signed.
+     *
+     * @param lane whether these are its owner requests, revocations and evidence, which a stolen instance key must not
+     *     be able to delay
+     */
+    public static ResourceScope signer(String member, boolean lane) {
+        return member(member).child(Level.SIGNER, lane ? "lane" : "");
     }
 
     private static ResourceScope member(String member) {
@@ -123,6 +137,11 @@ public final class ResourceScope {
     /** Whether the scope is, or is within, that of a member's validator. */
     public boolean isValidator() {
         return path.size() > 3 && path.get(3).level == Level.VALIDATOR;
+    }
+
+    /** The name of the member that the scope is, or is within. */
+    Optional<String> memberName() {
+        return path.size() > 2 && path.get(2).level == Level.MEMBER ? Optional.of(path.get(2).name) : Optional.empty();
     }
 
     Level level() {

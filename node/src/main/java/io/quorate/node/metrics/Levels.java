@@ -18,6 +18,7 @@ import java.util.function.DoubleSupplier;
  * @param outboundPeers peers that this node connected to
  * @param memoryBytes Java heap in use
  * @param unverifiedBytes memory of messages and requests that wait to be verified and used
+ * @param bulkBeforeVote the most bulk work that the replica has done while a proposal waited for it
  */
 public record Levels(
         DoubleSupplier finalityHeight,
@@ -31,4 +32,5 @@ public record Levels(
         DoubleSupplier inboundPeers,
         DoubleSupplier outboundPeers,
         DoubleSupplier memoryBytes,
-        DoubleSupplier unverifiedBytes) {}
+        DoubleSupplier unverifiedBytes,
+        DoubleSupplier bulkBeforeVote) {}

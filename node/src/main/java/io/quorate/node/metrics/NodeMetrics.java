@@ -102,10 +102,11 @@ public final class NodeMetrics implements AutoCloseable {
             "Bytes to and from peers, by direction and kind of message",
             List.of("direction", "message"),
             LABEL_CAP);
-    private final LabelledCounter bans = labelled("peer.bans", "Peer bans, by reason", "reason")
-            .startingAtZero(Arrays.stream(PeerFault.values())
-                    .map(peerFault -> peerFault.name().toLowerCase(Locale.ROOT))
-                    .toArray(String[]::new));
+    private final LabelledCounter faults = labelled("peer.faults", "Invalid content from peers, by reason", "reason")
+            .startingAtZero(faultLabels());
+    private final LabelledCounter bans = labelled(
+                    "peer.bans", "Bans of peers that belong to no member, by reason", "reason")
+            .startingAtZero(faultLabels());
     private final LabelledCounter dropped = labelled(
                     "messages.dropped",
                     "Inbound messages dropped because a queue was full: verifier or replica",
@@ -185,6 +186,10 @@ public final class NodeMetrics implements AutoCloseable {
                 "unverified.bytes",
                 "Bytes of messages and requests that wait to be verified and used",
                 levels.unverifiedBytes());
+        gauge(
+                "replica.bulk.before.vote.max",
+                "The most transactions and other bulk inputs that were processed while a proposal waited",
+                levels.bulkBeforeVote());
         peers("inbound", levels.inboundPeers());
         peers("outbound", levels.outboundPeers());
     }
@@ -304,8 +309,16 @@ public final class NodeMetrics implements AutoCloseable {
         gossipDuplicates.increment((double) count);
     }
 
-    public void peerBanned(String reason) {
-        bans.add(1, reason);
+    /** A peer committed a fault, which may have caused its ban. */
+    public void peerFault(PeerFault fault, boolean banned) {
+        faults.add(1, fault.label());
+        if (banned) {
+            bans.add(1, fault.label());
+        }
+    }
+
+    private static String[] faultLabels() {
+        return Arrays.stream(PeerFault.values()).map(PeerFault::label).toArray(String[]::new);
     }
 
     /** Messages of peers were dropped because a queue was full. */

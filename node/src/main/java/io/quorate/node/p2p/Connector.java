@@ -38,14 +38,15 @@ import io.quorate.node.p2p.discovery.MulticastDns;
 import io.quorate.node.p2p.discovery.OwnRecord;
 import io.quorate.node.p2p.discovery.PeerBook;
 import io.quorate.node.p2p.discovery.PeerExchange;
+import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.discovery.PeersMessage;
-import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeCertificate;
 import io.quorate.node.p2p.identity.Tls;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.Transport;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -147,8 +148,9 @@ final class Connector implements AutoCloseable {
                 new PeerExchange(
                         new OwnRecord(identity, address(), config.announced(), config.reservedOnly()),
                         book,
+                        limits.rate(Resource.PEER_RECORDS),
                         dialer::wake,
-                        System::nanoTime),
+                        this::scheduleForwarding),
                 limits,
                 new PartialMessages(limits.capacity(Resource.PARTIAL_MESSAGES), System::nanoTime),
                 penalties,
@@ -167,6 +169,23 @@ final class Connector implements AutoCloseable {
         }
         if (environment.config().mdns()) {
             mdns = Optional.of(MulticastDns.start(environment.identity(), address(), environment.peerExchange()));
+        }
+    }
+
+    private void scheduleForwarding() {
+        try {
+            control.schedule(this::forwardRecords, PeerExchange.FORWARD_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the network is closed: no more records are forwarded");
+        }
+    }
+
+    private void forwardRecords() {
+        List<PeerRecord> records = environment.peerExchange().takeForwarded();
+        for (PeerConnection peer : environment.peerTable().connections()) {
+            peer.sendRecords(records.stream()
+                    .filter(record -> !record.peer().equals(peer.id()))
+                    .toList());
         }
     }
 

@@ -6,10 +6,10 @@ import io.quorate.node.memory.BoundedMap;
 import io.quorate.node.p2p.admission.AdmissionDecision;
 import io.quorate.node.p2p.discovery.PeerBook;
 import io.quorate.node.p2p.discovery.PeerRecord;
-import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.transport.AddressRange;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -291,8 +291,7 @@ final class Dialer {
             dialsPending = true;
             return false;
         }
-        if (peerTable.find(peer).filter(open -> !open.provesOldKey()).isPresent()
-                || (!peerTable.isReserved(peer) && reputation.banned(peer).isPresent())) {
+        if (peerTable.find(peer).filter(open -> !open.provesOldKey()).isPresent() || isBanned(peer)) {
             return false;
         }
         if (isRefused(peer, target)) {
@@ -327,9 +326,19 @@ final class Dialer {
      * it may prove a consensus key.
      */
     private boolean isRefused(PeerId peer, Target target) {
-        Optional<PublicKey> consensusKey =
-                book.record(peer).flatMap(PeerRecord::validator).map(Hello.ValidatorProof::key);
-        return target.fixed.isEmpty() && peerTable.decide(peer, consensusKey) instanceof AdmissionDecision.Refused;
+        return target.fixed.isEmpty()
+                && peerTable.decide(peer, consensusKey(peer)) instanceof AdmissionDecision.Refused;
+    }
+
+    private boolean isBanned(PeerId peer) {
+        return !peerTable.isReserved(peer)
+                && reputation
+                        .banned(peer, peerTable.isExempt(peer, consensusKey(peer)))
+                        .isPresent();
+    }
+
+    private Optional<PublicKey> consensusKey(PeerId peer) {
+        return book.record(peer).flatMap(PeerRecord::validator).map(Hello.ValidatorProof::key);
     }
 
     private boolean hasFailed(Multiaddr address, long now) {

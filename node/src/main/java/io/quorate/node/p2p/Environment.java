@@ -5,9 +5,9 @@ import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.PartialMessages;
 import io.quorate.node.p2p.connection.Traffic;
 import io.quorate.node.p2p.discovery.PeerExchange;
-import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Identity;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 

@@ -23,7 +23,6 @@ import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -149,11 +148,10 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         remote = peer;
-        Optional<Duration> ban = environment.peerTable().isReserved(peer)
-                ? Optional.empty()
-                : environment.reputation().banned(peer);
+        // Only the operator's bans apply yet. The hello may show that the peer is a validator, which no fault bans.
+        Optional<Refusal> ban = ban(peer, true);
         if (ban.isPresent()) {
-            refuse(ctx, Refusal.banned(ban.get(), Optional.empty()));
+            refuse(ctx, ban.get());
             return;
         }
         NetworkConfig config = environment.config();
@@ -165,6 +163,14 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 config.name());
         provenKey = own.validator().map(Hello.ValidatorProof::key);
         write(ctx, FrameKind.HELLO, own.encode());
+    }
+
+    private Optional<Refusal> ban(PeerId peer, boolean exempt) {
+        return environment
+                .reputation()
+                .banned(peer, exempt)
+                .filter(any -> !environment.peerTable().isReserved(peer))
+                .map(left -> Refusal.banned(left, Optional.empty()));
     }
 
     @Override
@@ -202,14 +208,19 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         Hello theirs = Hello.decode(encoded);
+        boolean exempt =
+                environment.peerTable().isExempt(peer, theirs.validator().map(Hello.ValidatorProof::key));
         Optional<Refusal> refusal = theirs.refusal(environment.identity(), peer)
+                .or(() -> ban(peer, exempt))
                 .or(() -> environment
                         .peerTable()
                         .refusal(peer, inbound(), theirs, ctx.channel().remoteAddress()));
         hello = theirs;
         if (refusal.isEmpty()) {
             write(ctx, FrameKind.ACCEPT, new byte[0]);
-        } else if (inbound() && outcome(refusal.get()) == Outcome.NOT_ADMITTED) {
+        } else if (inbound()
+                && (outcome(refusal.get()) == Outcome.NOT_ADMITTED
+                        || refusal.get().cause() == Refusal.Cause.BANNED)) {
             deferred = refusal;
         } else {
             refuse(ctx, refusal.get());

@@ -1,5 +1,6 @@
 package io.quorate.node.p2p;
 
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.p2p.identity.Multiaddr;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -152,12 +153,21 @@ public record NetworkConfig(
             }
         }
 
-        /** The defaults; network.md, Discovery has the number of peers. */
+        /** The defaults of a node whose queues have their full size. */
         public static Limits defaults() {
-            int megabyte = 1024 * 1024;
+            return of(MemoryBudget.FULL_QUEUES);
+        }
+
+        /** The defaults for this much memory; network.md, Discovery has the number of peers. */
+        public static Limits of(MemoryBudget memory) {
             // Half of the cores: more would compete with the replica and the verifiers.
             int eventLoops = Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
-            return new Limits(25, 25, 64, 8 * megabyte, 24 * megabyte, 16 * megabyte, 8_192, eventLoops);
+            return new Limits(25, 25, 64, lane(memory, 8), lane(memory, 24), lane(memory, 16), 8_192, eventLoops);
+        }
+
+        /** A lane always takes one message of any size, so it needs no room for the largest block. */
+        private static int lane(MemoryBudget memory, long fullMebibytes) {
+            return Math.toIntExact(memory.scale(fullMebibytes << 20, OutboundQueue.PUBLIC_LANE_BYTES));
         }
     }
 

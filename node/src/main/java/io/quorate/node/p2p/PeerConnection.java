@@ -9,6 +9,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.limits.Lease;
+import io.quorate.node.limits.Rate;
 import io.quorate.node.limits.ReadThrottle;
 import io.quorate.node.limits.Resource;
 import io.quorate.node.limits.ResourceScope;
@@ -23,11 +24,11 @@ import io.quorate.node.p2p.discovery.PeerExchange;
 import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.discovery.PeersMessage;
 import io.quorate.node.p2p.identity.Hello;
+import io.quorate.node.p2p.identity.PrintableText;
 import io.quorate.node.p2p.identity.Refusal;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.Transport;
 import io.quorate.protocol.codec.MessageKind;
-import io.quorate.protocol.ingress.TokenBucket;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetSocketAddress;
@@ -55,13 +56,6 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private static final int TURN_BYTES = 1024 * 1024;
     /** Time for the peer to read a refusal, and to close the connection. */
     private static final Duration CLOSE_DELAY = Duration.ofSeconds(1);
-    /**
-     * Burst of frames that carry no message. An honest peer sends one every few seconds, and forwards some records when
-     * many peers connect at once.
-     */
-    private static final int TRANSPORT_FRAME_BURST = 200;
-
-    private static final Duration TRANSPORT_FRAME_INTERVAL = Duration.ofMillis(50);
 
     private final Environment environment;
     private final PeerId id;
@@ -90,8 +84,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     // event loop only
     private final MessageReader messages;
-    private final TokenBucket transport =
-            new TokenBucket(TRANSPORT_FRAME_BURST, TRANSPORT_FRAME_INTERVAL, System::nanoTime);
+    private final Rate frames;
     private @Nullable Future<?> closeTimer;
     private int stalledChecks;
     /** The peer has chosen another connection, which is not in the peer table yet. */
@@ -116,6 +109,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         this.scope = scopeOf(Principal.PUBLIC);
         this.queue = new OutboundQueue(
                 environment.config().limits(), environment.limits().capacity(Resource.SEND_QUEUE), this::scope);
+        this.frames = environment.limits().rate(Resource.PEER_FRAMES);
         this.messages = new MessageReader(
                 environment.codec(),
                 environment.traffic(),
@@ -142,7 +136,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (principal instanceof Principal.Public) {
             return ResourceScope.publicHost(origin).connection(id.toString());
         }
-        String member = principal instanceof Principal.Member known ? known.name() : "peer " + id;
+        String member = principal.member().orElse("peer " + id);
         boolean carriesConsensus = environment.peerTable().isTrusted(id, hello);
         return (carriesConsensus ? ResourceScope.validatorOf(member) : ResourceScope.nodesOf(member))
                 .connection(id.toString());
@@ -276,7 +270,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    private void sendRecords(List<PeerRecord> records) {
+    /** Sends those records that the admission policy lets this node relay. Any thread. */
+    void sendRecords(List<PeerRecord> records) {
         AdmissionPolicy policy = environment.peerTable().policy();
         List<PeerRecord> relayed = records.stream()
                 .filter(record -> record.nodeKey()
@@ -290,6 +285,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     /** Sends a message of peer exchange, unless the peer is slow to read. Any thread. */
     void sendPeers(PeersMessage message) {
+        if (decision instanceof AdmissionDecision.ConsensusOnly) {
+            return;
+        }
         byte[] encoded = message.encode();
         channel.eventLoop().execute(() -> {
             if (channel.isWritable()) {
@@ -384,7 +382,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     void disconnect(String reason) {
         if (!closing) {
             closing = true;
-            LOG.debug("disconnecting {} at {}: {}", id.shortText(), address, reason);
+            LOG.debug("disconnecting {} at {}: {}", id.shortText(), address, PrintableText.printable(reason, 300));
         }
         channel.close();
     }
@@ -455,10 +453,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         }
         lastReadNanos = System.nanoTime();
         bytesIn.addAndGet(Frame.HEADER_BYTES + frame.content().readableBytes());
-        if (!frame.kind().carriesMessage() && !transport.tryTake()) {
-            fault(PeerFault.FLOOD, "too many " + frame.kind() + " frames");
-            return;
-        }
+        // network.md, Defence: a sender over its share is read more slowly, and is never at fault
+        ReadThrottle.delay(channel, frames.charge(scope, 1));
         Optional<MessageReader.Received> received;
         try {
             received = read(frame);
@@ -498,13 +494,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             return; // the channel is closed already
         }
-        PeerExchange.Sender sender = new PeerExchange.Sender(id, remote.getAddress(), !scope.isReserved());
-        PeerExchange.Received received = environment.peerExchange().receive(sender, bytes);
-        sendRecords(received.answer());
-        if (!received.forward().isEmpty()) {
-            environment.peerTable().connections().stream()
-                    .filter(other -> other != this)
-                    .forEach(other -> other.sendRecords(received.forward()));
+        if (!(decision instanceof AdmissionDecision.ConsensusOnly)) {
+            sendRecords(
+                    environment.peerExchange().receive(new PeerExchange.Sender(id, remote.getAddress(), scope), bytes));
         }
     }
 

@@ -9,22 +9,21 @@ import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.Traffic;
 import io.quorate.node.p2p.discovery.PeerBook;
 import io.quorate.node.p2p.discovery.PeerFiles;
-import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.Refusal;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.gossip.Reputation;
+import io.quorate.protocol.gossip.Reputation.Sanction;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -59,8 +58,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
         /** A connection failed or was refused. Anybody can cause any number of these events. */
         void refused(FailedConnection connection);
 
-        /** A peer was banned for a time because of this fault. */
-        void banned(PeerId peer, PeerFault peerFault, String reason, Duration time);
+        /** A peer committed a fault. Anybody who is connected can cause any number of these events. */
+        void faulted(FaultReport report);
     }
 
     private final Identity identity;
@@ -99,7 +98,9 @@ public final class PeerNetwork implements Network, AutoCloseable {
         this.book = new PeerBook(identity, random);
         this.peerTable = new PeerTable(id(), config);
         this.reputation = new Reputation(
-                Clock.systemUTC(), config.times().initialBan(), config.times().maxBan());
+                System::currentTimeMillis,
+                config.times().initialBan(),
+                config.times().maxBan());
     }
 
     /**
@@ -171,15 +172,17 @@ public final class PeerNetwork implements Network, AutoCloseable {
 
     @Override
     public void penalize(PeerId peer, PeerFault peerFault, String reason) {
-        if (peerTable.isReserved(peer)) {
-            return; // network.md, Discovery: reserved peers are never banned
-        }
-        reputation.penalize(peer, peerFault).ifPresent(time -> {
-            connector().environment().listener().banned(peer, peerFault, reason, time);
+        Optional<String> member = peerTable.member(peer);
+        Sanction sanction = reputation.penalize(peer, peerFault, member.isPresent() || peerTable.isReserved(peer));
+        member.ifPresent(name -> limits.offenders().faulted(name, peerFault.label()));
+        connector().environment().listener().faulted(new FaultReport(peer, member, peerFault, reason, sanction));
+        if (sanction instanceof Sanction.Ban ban) {
             peerTable
                     .find(peer)
-                    .ifPresent(connection -> connection.refuse(Refusal.banned(time, Optional.of(peerFault))));
-        });
+                    .ifPresent(connection -> connection.refuse(Refusal.banned(ban.time(), Optional.of(peerFault))));
+        } else if (sanction instanceof Sanction.Disconnect) {
+            peerTable.find(peer).ifPresent(connection -> connection.disconnect(peerFault.label()));
+        }
     }
 
     /**
@@ -223,11 +226,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
     /** A peer that this node refuses, and for how much longer. */
     public record Ban(PeerId peer, Duration left) {}
 
-    /** The ban of a validator's node; empty if it has none. */
+    /** The operator's ban of a validator's node; empty if it has none. */
     public Optional<Ban> banOf(PublicKey validator) {
         return book.peerOf(validator)
                 .filter(peer -> !peerTable.isReserved(peer))
-                .flatMap(peer -> reputation.banned(peer).map(left -> new Ban(peer, left)));
+                .flatMap(peer -> reputation.banned(peer, true).map(left -> new Ban(peer, left)));
     }
 
     /** Sets the validators of the current set, which have slots of their own. */
@@ -320,11 +323,6 @@ public final class PeerNetwork implements Network, AutoCloseable {
     /** Counters of sent and received bytes. */
     public Traffic traffic() {
         return connector().environment().traffic();
-    }
-
-    /** Number of bans so far, by the fault that caused them. */
-    public Map<PeerFault, Long> bans() {
-        return reputation.bans();
     }
 
     /** Number of peers with a known signed record; the first record comes from a connected peer. */

@@ -1,6 +1,7 @@
 package io.quorate.node.p2p;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.memory.BoundedMap;
 import io.quorate.node.p2p.admission.AdmissionDecision;
 import io.quorate.node.p2p.admission.AdmissionPolicy;
 import io.quorate.node.p2p.admission.Principal;
@@ -40,7 +41,7 @@ final class PeerTable {
     private static final int OUTBOUND_RANGE_DIVISOR = 8;
 
     /**
-     * Each peer has its own rate limit and its own share of the mempool, so a validator must not be many peers. The second
+     * Each peer has its own send queues and its own share of the mempool, so a validator must not be many peers. The second
      * node is one that replaces the first, or a duplicate that must be told to stop signing.
      */
     static final int MAX_NODES_PER_VALIDATOR = 2;
@@ -48,11 +49,16 @@ final class PeerTable {
     /** Inbound slots of a closed node for {@linkplain AdmissionDecision.Provisional provisional} peers. */
     static final int PROVISIONAL_SLOTS = 4;
 
+    private static final int MAX_REMEMBERED_MEMBERS = 1_024;
+
     private final PeerId own;
     private final NetworkConfig config;
     private volatile Set<PeerId> reserved;
     /** Peers that the operator named without reserving them: bootnodes, and peers added while the node runs. */
     private final Set<PeerId> named = ConcurrentHashMap.newKeySet();
+
+    /** The members of peers that have left. A message may prove to be invalid after its sender has disconnected. */
+    private final Map<PeerId, String> departedMembers = BoundedMap.fifo(MAX_REMEMBERED_MEMBERS);
 
     private volatile Map<PeerId, PeerConnection> open = Map.of();
     private volatile Set<PublicKey> validators = Set.of();
@@ -141,6 +147,21 @@ final class PeerTable {
     /** What the policy says about a peer that proves this consensus key. */
     AdmissionDecision decide(PeerId peer, Optional<PublicKey> consensusKey) {
         return policy.decide(PeerIds.publicKey(peer), consensusKey, isNamed(peer));
+    }
+
+    /** The member of a peer that is connected, has left recently, or has a member's node key. */
+    synchronized Optional<String> member(PeerId peer) {
+        return find(peer)
+                .map(PeerConnection::principal)
+                .orElseGet(() -> decide(peer, Optional.empty()).principal())
+                .member()
+                .or(() -> Optional.ofNullable(departedMembers.get(peer)).filter(any -> !isConnected(peer)));
+    }
+
+    /** Whether a peer that proves this consensus key is never banned for faults (network.md, Defence). */
+    boolean isExempt(PeerId peer, Optional<PublicKey> consensusKey) {
+        return isReserved(peer)
+                || decide(peer, consensusKey).principal().member().isPresent();
     }
 
     private AdmissionDecision decide(PeerId peer, Hello hello) {
@@ -303,6 +324,7 @@ final class PeerTable {
         }
         Map<PeerId, PeerConnection> changed = new LinkedHashMap<>(open);
         changed.remove(connection.id());
+        connection.principal().member().ifPresent(member -> departedMembers.put(connection.id(), member));
         open = Collections.unmodifiableMap(changed);
         callback.run();
     }

@@ -12,6 +12,7 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Offenders;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -222,6 +223,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public ValidatorNames names() {
         return parts.names;
+    }
+
+    @Override
+    public List<Offenders.Offender> offenders() {
+        return parts.limits.offenders().recent();
     }
 
     @Override

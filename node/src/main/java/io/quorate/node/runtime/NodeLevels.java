@@ -5,11 +5,12 @@ import io.quorate.node.limits.LimitTree;
 import io.quorate.node.metrics.Levels;
 import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;
+import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.protocol.port.BlockStore;
 
 /** The sources of the gauges that are read at each scrape. */
-record NodeLevels(Published published, PeerNetwork network, BlockStore store, LimitTree limits) {
+record NodeLevels(Published published, PeerNetwork network, BlockStore store, LimitTree limits, Inbox inbox) {
     Levels levels() {
         Runtime runtime = Runtime.getRuntime();
         return new Levels(
@@ -24,7 +25,8 @@ record NodeLevels(Published published, PeerNetwork network, BlockStore store, Li
                 () -> network.peers().stream().filter(PeerInfo::inbound).count(),
                 () -> network.peers().stream().filter(peer -> !peer.inbound()).count(),
                 () -> runtime.totalMemory() - runtime.freeMemory(),
-                limits::unverifiedBytes);
+                limits::unverifiedBytes,
+                inbox::maxBulkBeforeProposal);
     }
 
     private long inactiveValidators() {

@@ -10,6 +10,7 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Offenders;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -137,7 +138,10 @@ public interface NodeService {
     /** The names of validators. */
     ValidatorNames names();
 
-    /** This node's ban of a validator's node; empty if it has none. */
+    /** The members that have recently exceeded their share of this node, or committed a fault. */
+    List<Offenders.Offender> offenders();
+
+    /** The operator's ban of a validator's node; empty if it has none. */
     Optional<PeerNetwork.Ban> banOf(PublicKey validator);
 
     /**

@@ -5,28 +5,27 @@ import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.metrics.NodeMetrics;
 import io.quorate.node.p2p.FailedConnection;
+import io.quorate.node.p2p.FaultReport;
 import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.node.runtime.core.VerifierPool;
 import io.quorate.node.snapshot.SnapshotService;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.ingress.Input;
-import io.quorate.protocol.ingress.PeerRateLimiter;
+import io.quorate.protocol.ingress.ResponseFilter;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Passes the network's events on to the parts of the node: messages to the verifiers, within each peer's rate limit.
+ * Passes the network's events on to the parts of the node, such as messages to the verifiers.
  * Runs on the event loops, so it never blocks.
  */
 record PeerEvents(
-        PeerRateLimiter rateLimiter,
+        ResponseFilter responses,
         VerifierPool verifierPool,
         ValidatorActivity activity,
         Function<PeerId, Optional<PublicKey>> validators,
@@ -53,7 +52,6 @@ record PeerEvents(
         heights.disconnected(peer);
         inbox.offer(new Input.Disconnected(peer));
         verifierPool.forget(peer);
-        rateLimiter.forget(peer);
     }
 
     /** Keeps the peer's messages that wait to be verified: among them are the first votes of the new epoch. */
@@ -72,7 +70,7 @@ record PeerEvents(
     @Override
     public void received(PeerId peer, Message message, int bytes) {
         validators.apply(peer).ifPresent(key -> activity.received(key, message.signatureCount()));
-        if (!rateLimiter.admit(peer, message)) {
+        if (!responses.admit(peer, message)) {
             return;
         }
         if (message instanceof Message.SnapshotMessage request) {
@@ -90,8 +88,8 @@ record PeerEvents(
     }
 
     @Override
-    public void banned(PeerId peer, PeerFault peerFault, String reason, Duration time) {
-        metrics.peerBanned(peerFault.name().toLowerCase(Locale.ROOT));
-        log.banned(peer, peerFault, reason, time);
+    public void faulted(FaultReport report) {
+        metrics.peerFault(report.fault(), report.sanction() instanceof Reputation.Sanction.Ban);
+        log.faulted(report);
     }
 }

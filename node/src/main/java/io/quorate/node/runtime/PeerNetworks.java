@@ -36,6 +36,7 @@ final class PeerNetworks {
                     .withReserved(
                             addresses(config.network().reserved()),
                             config.network().reservedOnly())
+                    .withLimits(NetworkConfig.Limits.of(limits.memory()))
                     .withMdns(config.network().mdns())
                     .withName(config.identity().name())
                     .withDirectory(config.storage().basePath().resolve("net"));

@@ -60,7 +60,7 @@ final class RosterReader {
                 addresses.addAll(addresses(file.getAddressesList(), keys));
             });
         }
-        return new Roster(nodeKeys, Set.of(), consensusKeys, addresses);
+        return new Roster(nodeKeys, Set.of(), consensusKeys, Set.of(), addresses);
     }
 
     private static MemberFile parse(ByteString file) {
@@ -82,7 +82,11 @@ final class RosterReader {
         Map<PublicKey, String> nodeKeys = new HashMap<>();
         Map<PublicKey, String> consensusKeys = new HashMap<>();
         List<Multiaddr> addresses = new ArrayList<>();
+        Set<String> expelled = new HashSet<>();
         for (Member member : members.all()) {
+            if (member.getExpelled()) {
+                expelled.add(member.getName());
+            }
             List<PublicKey> keys = nodeKeys(members, member);
             keys.forEach(key -> nodeKeys.put(key, member.getName()));
             addresses.addAll(addresses(member.getAddressesList(), keys));
@@ -98,7 +102,7 @@ final class RosterReader {
                 .map(PeerIds::publicKey)
                 .filter(key -> members.sender(key) instanceof Sender.Revoked)
                 .forEach(revoked::add);
-        return new Roster(nodeKeys, revoked, consensusKeys, addresses);
+        return new Roster(nodeKeys, revoked, consensusKeys, expelled, addresses);
     }
 
     private List<PublicKey> nodeKeys(Members members, Member member) {

@@ -17,6 +17,7 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Offenders;
 import io.quorate.node.log.ModuleErrorLog;
 import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.p2p.PeerNetwork;
@@ -226,6 +227,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public ValidatorNames names() {
         return names;
+    }
+
+    @Override
+    public List<Offenders.Offender> offenders() {
+        return List.of();
     }
 
     @Override

@@ -51,7 +51,7 @@ import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.ingress.Ingress;
-import io.quorate.protocol.ingress.PeerRateLimiter;
+import io.quorate.protocol.ingress.ResponseFilter;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.mempool.TransactionFilter;
@@ -197,15 +197,13 @@ final class Wiring {
         TransactionFilter filter = new TransactionFilter(new GuardedApplication(chain), store, diskReserve::isReached);
         this.verifierPool = resources.add(new VerifierPool(
                 new Ingress(
-                                verifier,
-                                keys.validator()::holds,
-                                certified,
-                                limits.capacity(Resource.NEXT_EPOCH).open(ResourceScope.NODE, 0)::resize)
-                        .checking(genesis.access(), filter::admits),
+                        verifier,
+                        keys.validator()::holds,
+                        certified,
+                        filter,
+                        limits.capacity(Resource.NEXT_EPOCH).open(ResourceScope.NODE, 0)::resize),
                 inbox,
                 network::scope,
-                transaction -> filter.dropsUntrusted(
-                        transaction, new BlockTime(System.currentTimeMillis()), diskReserve.isReached()),
                 isValidator,
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
                 limits));
@@ -236,6 +234,7 @@ final class Wiring {
                         .backlog()
                         .aheadOf(chain.share(store.state(), transaction), transaction.sender())),
                 transaction -> filter.refuse(transaction, new BlockTime(System.currentTimeMillis())),
+                filter::withhold,
                 () -> health.progress() == Progress.LEFT_BEHIND,
                 filter::isFinalized);
         this.finalityWaiters = new FinalityWaiters(store, events.executor());
@@ -245,11 +244,7 @@ final class Wiring {
                 finalityWaiters::durable,
                 this::blockInterval,
                 config.storage()));
-        PeerRateLimiter rateLimiter = new PeerRateLimiter(
-                network,
-                System::nanoTime,
-                () -> published.snapshot().finalizedRound(),
-                store.head().isPresent());
+        ResponseFilter responses = new ResponseFilter(network);
         StartupLog.write(
                 config,
                 store.head().map(head -> head.epoch().set()).orElseGet(genesis::validators),
@@ -267,7 +262,7 @@ final class Wiring {
                 .withBlockMemory(config.memory().blocks())
                 .haltingAt(config.voting().haltHeight());
         ReplicaPorts replicaPorts = new ReplicaPorts(
-                rateLimiter,
+                responses,
                 timers,
                 store,
                 instruments.timed(journal, store.pendingWrite()),
@@ -285,13 +280,13 @@ final class Wiring {
                 () -> published.snapshot().rules(),
                 store,
                 network,
-                rateLimiter,
+                responses,
                 this::onSyncStatus,
                 termination::fail));
         snapshots.serve(store, config.storage().servedSnapshotInterval());
         resources.add(replicaThread::stop);
 
-        instruments.metrics().show(new NodeLevels(published, network, store, limits).levels());
+        instruments.metrics().show(new NodeLevels(published, network, store, limits, inbox).levels());
         instruments.metrics().showDisk(diskMonitor::health);
         epochs.onStart();
         PeerAdmission admission = new PeerAdmission(config, network, store, published::sets, health::isOutdated);
@@ -300,7 +295,7 @@ final class Wiring {
         PeerNetworks.start(
                 network,
                 new PeerEvents(
-                        rateLimiter,
+                        responses,
                         verifierPool,
                         activity,
                         network::validator,
@@ -372,6 +367,7 @@ final class Wiring {
     private void report() {
         NodeHealth current = health.check(published.snapshot(), peers.get());
         healthLog.report(current);
+        peerLog.throttled(limits.offenders().recent());
         instruments.report(current);
         instruments.report(network.traffic());
         instruments.reportDropped(verifierPool.dropped(), inbox.dropped());

@@ -3,20 +3,19 @@ package io.quorate.node.snapshot;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.health.LeftBehindText;
 import io.quorate.node.p2p.FailedConnection;
+import io.quorate.node.p2p.FaultReport;
 import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;
-import io.quorate.protocol.ingress.PeerRateLimiter;
+import io.quorate.protocol.gossip.Reputation;
+import io.quorate.protocol.ingress.ResponseFilter;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Message.SnapshotMessage;
-import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -42,7 +41,7 @@ public final class SnapshotBootstrap {
      */
     public static void run(SnapshotService.Setup setup, PeerNetwork network, Consumer<FailedConnection> refusals) {
         Genesis genesis = setup.config().genesis();
-        PeerRateLimiter limiter = new PeerRateLimiter(network, System::nanoTime, () -> Round.GENESIS, true);
+        ResponseFilter responses = new ResponseFilter(network);
         CompletableFuture<SyncStatus> outcome = new CompletableFuture<>();
         Consumer<SyncStatus> onStatus = status -> {
             if (!status.isBusy()) {
@@ -61,10 +60,10 @@ public final class SnapshotBootstrap {
                         () -> EpochRules.of(genesis),
                         new MemoryBlockStore(),
                         network,
-                        limiter,
+                        responses,
                         onStatus,
                         outcome::completeExceptionally)) {
-            network.start(new Listener(limiter, service, refusals));
+            network.start(new Listener(responses, service, refusals));
             service.start();
             SyncStatus last = outcome.get();
             if (last instanceof SyncStatus.Blocked blocked) {
@@ -90,19 +89,17 @@ public final class SnapshotBootstrap {
     }
 
     /** Ignores messages meant for a replica. */
-    private record Listener(PeerRateLimiter limiter, SnapshotService service, Consumer<FailedConnection> refusals)
+    private record Listener(ResponseFilter responses, SnapshotService service, Consumer<FailedConnection> refusals)
             implements PeerNetwork.Listener {
         @Override
         public void connected(PeerId peer, PeerInfo info) {}
 
         @Override
-        public void disconnected(PeerId peer, PeerInfo info) {
-            limiter.forget(peer);
-        }
+        public void disconnected(PeerId peer, PeerInfo info) {}
 
         @Override
         public void received(PeerId peer, Message message, int bytes) {
-            if (message instanceof SnapshotMessage snapshot && limiter.admit(peer, message)) {
+            if (message instanceof SnapshotMessage snapshot && responses.admit(peer, message)) {
                 service.received(peer, snapshot);
             }
         }
@@ -113,8 +110,13 @@ public final class SnapshotBootstrap {
         }
 
         @Override
-        public void banned(PeerId peer, PeerFault peerFault, String reason, Duration time) {
-            LOG.warn("banned {}: {}", peer.shortText(), reason);
+        public void faulted(FaultReport report) {
+            if (!(report.sanction() instanceof Reputation.Sanction.None)) {
+                LOG.warn(
+                        "closed the connection to {} after a fault: {}",
+                        report.peer().shortText(),
+                        report.reason());
+            }
         }
     }
 }

@@ -13,7 +13,7 @@ import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
-import io.quorate.protocol.ingress.PeerRateLimiter;
+import io.quorate.protocol.ingress.ResponseFilter;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Timer;
@@ -102,7 +102,7 @@ public final class SnapshotService implements AutoCloseable {
             Supplier<EpochRules> rules,
             BlockStore store,
             PeerNetwork network,
-            PeerRateLimiter outbound,
+            ResponseFilter outbound,
             Consumer<SyncStatus> onStatus,
             Consumer<Throwable> onFatal) {
         this.config = setup.config();
@@ -176,7 +176,7 @@ public final class SnapshotService implements AutoCloseable {
         return oldest;
     }
 
-    /** Queues a message that the rate limiter has admitted. Never blocks. */
+    /** Queues a message that the response filter has admitted. Never blocks. */
     public void received(PeerId peer, SnapshotMessage message) {
 
         int bytes = Math.max(MIN_MESSAGE_BYTES, message.content().length);

@@ -60,11 +60,13 @@ export function summarizeHealth(health, view) {
   const silent = health.notVoting.map(label).join(', ');
   const clocks = health.wrongClocks.map(label).join(', ');
   const flooding = health.flooding.map(label).join(', ');
+  const offenders = health.offenders.map((offender) => offender.member).join(', ');
   const warnings = [
     missing.trim(),
     disk,
     silent === '' ? '' : `Connected, but not voting: ${silent}.`,
     flooding === '' ? '' : `Flooding this node: ${flooding}.`,
+    offenders === '' ? '' : `Throttled or faulty in the last minute: ${offenders}.`,
     clocks === '' ? '' : `Clock skew: ${clocks}.`,
   ].filter((warning) => warning !== '');
   return warnings.length === 0

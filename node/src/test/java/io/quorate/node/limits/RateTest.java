@@ -54,7 +54,7 @@ class RateTest {
                 .mapToDouble(resource -> sum(greedy(tree.rate(resource), step -> List.of(host("network " + step, 0)))))
                 .sum();
 
-        assertThat(seconds).isBetween(130.0, 135.0);
+        assertThat(seconds).isBetween(143.0, 149.0);
     }
 
     @Test
@@ -107,7 +107,7 @@ class RateTest {
                 .mapToObj(i -> ResourceScope.nodesOf("eve").connection("" + i))
                 .toList();
 
-        assertThat(sum(greedy(reading, step -> nodes))).isBetween(50.0, 52.0);
+        assertThat(sum(greedy(reading, step -> nodes))).isBetween(25.0, 26.0);
 
         assertThat(reading.charge(nodes.get(0), Duration.ofSeconds(9).toNanos()))
                 .isPositive();

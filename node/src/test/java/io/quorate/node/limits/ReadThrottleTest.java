@@ -70,14 +70,16 @@ class ReadThrottleTest {
     }
 
     @Test
-    void aConnectionThatIsAdmittedAsAValidatorsNeverWaits() {
+    void aConnectionThatIsAdmittedAsAValidatorsWaitsOnlyForItsOwnShare() {
         EmbeddedChannel validator = connect(GREEDY);
         connect(GREEDY).writeInbound(5_000);
 
         ReadThrottle.admit(validator, () -> ResourceScope.validatorOf("bob"));
-        validator.writeInbound(5_000);
-
+        validator.writeInbound(100);
         assertThat(validator.config().isAutoRead()).isTrue();
+
+        validator.writeInbound(5_000);
+        assertThat(validator.config().isAutoRead()).isFalse();
     }
 
     /** When a connection ends, epoll reads all that the kernel holds of it, whatever auto-read says. */

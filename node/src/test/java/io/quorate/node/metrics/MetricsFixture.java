@@ -35,6 +35,7 @@ public final class MetricsFixture {
                 () -> 1,
                 () -> 2,
                 () -> 1_000,
+                () -> 0,
                 () -> 0));
         metrics.showDisk(() -> DiskHealth.GOOD);
         return metrics;

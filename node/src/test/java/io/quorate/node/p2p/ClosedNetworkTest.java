@@ -11,6 +11,7 @@ import io.quorate.node.p2p.admission.Roster;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
@@ -57,7 +58,8 @@ class ClosedNetworkTest {
     }
 
     private static AdmissionPolicy closed(boolean fresh, int... members) {
-        return new AdmissionPolicy(Mode.CLOSED, new Roster(members(members), Set.of(), Map.of(), List.of()), fresh);
+        return new AdmissionPolicy(
+                Mode.CLOSED, new Roster(members(members), Set.of(), Map.of(), Set.of(), List.of()), fresh);
     }
 
     @Test
@@ -77,19 +79,39 @@ class ClosedNetworkTest {
     }
 
     @Test
+    void aMembersFaultClosesItsConnectionAndItsNextAttemptIsAccepted() throws IOException {
+        TestPeer member = start(1, closed(true, 1, 2));
+        TestPeer faulty = dialling(member, 2, AdmissionPolicy.OPEN);
+
+        for (int connection = 1; connection <= 3; connection++) {
+            member.awaitNth(connection, Event.Connected.class, any -> true);
+            member.network().penalize(faulty.id(), PeerFault.INVALID_BLOCK, "a forged\nblock");
+            member.awaitNth(connection, Event.Disconnected.class, any -> true);
+        }
+
+        member.awaitNth(4, Event.Connected.class, any -> true);
+        assertThat(member.faults()).hasSize(3).allSatisfy(fault -> {
+            assertThat(fault.member()).contains("org-2");
+            assertThat(fault.reason()).isEqualTo("a forged?block");
+        });
+        assertThat(member.network().limits().offenders().recent())
+                .singleElement()
+                .satisfies(offender -> assertThat(offender.faults()).containsExactly("invalid_block"));
+    }
+
+    @Test
     void aNodeWhoseKeyIsRevokedIsDroppedAndStaysOut() throws IOException {
         TestPeer member = start(1, closed(true, 1, 2));
         TestPeer leaked = dialling(member, 2, AdmissionPolicy.OPEN);
         member.awaitConnected(leaked);
 
-        Roster later = new Roster(members(1), members(2).keySet(), Map.of(), List.of());
+        Roster later = new Roster(members(1), members(2).keySet(), Map.of(), Set.of(), List.of());
         member.network().admit(new AdmissionPolicy(Mode.CLOSED, later, true));
 
         member.await(Event.Disconnected.class, any -> true);
         leaked.awaitNth(3, Event.Refused.class, refused -> refused.reason().contains("revoked"));
         assertThat(member.network().peers()).isEmpty();
-        assertThat(member.network().bans())
-                .allSatisfy((fault, count) -> assertThat(count).isZero());
+        assertThat(member.faults()).isEmpty();
     }
 
     /** The request and the status share a send queue, so the arrival of the second shows that the first was dropped. */
@@ -133,8 +155,8 @@ class ClosedNetworkTest {
     void membersFindEachOtherFromOneAddressOnChain() throws IOException {
         TestPeer first = start(1, closed(true, 1, 2, 3));
         List<Multiaddr> addresses = List.of(first.address());
-        AdmissionPolicy policy =
-                new AdmissionPolicy(Mode.CLOSED, new Roster(members(1, 2, 3), Set.of(), Map.of(), addresses), true);
+        AdmissionPolicy policy = new AdmissionPolicy(
+                Mode.CLOSED, new Roster(members(1, 2, 3), Set.of(), Map.of(), Set.of(), addresses), true);
         TestPeer second = start(2, policy);
         TestPeer third = start(3, policy);
 

@@ -3,18 +3,19 @@ package io.quorate.node.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.DefaultEventLoop;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.p2p.discovery.OwnRecord;
 import io.quorate.node.p2p.discovery.PeerBook;
 import io.quorate.node.p2p.discovery.PeerExchange;
 import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.discovery.PeersMessage;
-import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
+import io.quorate.node.transport.Origin;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -36,7 +37,7 @@ class DialerTest {
                     own.peerId(),
                     new PeerTable(own.peerId(), config),
                     new Reputation(
-                            Clock.systemUTC(),
+                            System::currentTimeMillis,
                             config.times().initialBan(),
                             config.times().maxBan()),
                     new PeerBook(TestPeer.identity(1), new Random(1)),
@@ -87,14 +88,20 @@ class DialerTest {
                     config,
                     id,
                     new PeerTable(id, config),
-                    new Reputation(Clock.systemUTC(), hour, hour),
+                    new Reputation(System::currentTimeMillis, hour, hour),
                     book,
                     new Random(1),
                     (peer, address, announced, ending) -> dials.incrementAndGet());
-            PeerExchange exchange =
-                    new PeerExchange(new OwnRecord(own, config.listen(), List.of(), true), book, dialer::wake, () -> 0);
-            PeerExchange.Sender untrusted =
-                    new PeerExchange.Sender(TestPeer.key(2).peerId(), InetAddress.getLoopbackAddress(), true);
+            PeerExchange exchange = new PeerExchange(
+                    new OwnRecord(own, config.listen(), List.of(), true),
+                    book,
+                    TestEnvironment.recordChecks(),
+                    dialer::wake,
+                    () -> {});
+            PeerExchange.Sender untrusted = new PeerExchange.Sender(
+                    TestPeer.key(2).peerId(),
+                    InetAddress.getLoopbackAddress(),
+                    ResourceScope.publicHost(Origin.UNKNOWN));
 
             dialer.wake(); // finds nobody to dial
             loop.submit(() -> {}).syncUninterruptibly();
@@ -124,12 +131,19 @@ class DialerTest {
             Identity own = TestPeer.identity(1);
             PeerId id = own.nodeKey().peerId();
             PeerBook book = new PeerBook(own, new Random(1));
-            PeerExchange exchange =
-                    new PeerExchange(new OwnRecord(own, config.listen(), List.of(), true), book, () -> {}, () -> 0);
+            PeerExchange exchange = new PeerExchange(
+                    new OwnRecord(own, config.listen(), List.of(), true),
+                    book,
+                    TestEnvironment.recordChecks(),
+                    () -> {},
+                    () -> {});
             for (int i = 10; i < 20; i++) {
                 Multiaddr name = Multiaddr.parse("/dns4/host" + i + ".example/tcp/30333");
                 exchange.receive(
-                        new PeerExchange.Sender(TestPeer.key(2).peerId(), InetAddress.getLoopbackAddress(), true),
+                        new PeerExchange.Sender(
+                                TestPeer.key(2).peerId(),
+                                InetAddress.getLoopbackAddress(),
+                                ResourceScope.publicHost(Origin.UNKNOWN)),
                         PeersMessage.of(List.of(PeerRecord.sign(TestPeer.identity(i), 1, List.of(name))))
                                 .encode());
             }
@@ -140,7 +154,7 @@ class DialerTest {
                             config,
                             id,
                             new PeerTable(id, config),
-                            new Reputation(Clock.systemUTC(), hour, hour),
+                            new Reputation(System::currentTimeMillis, hour, hour),
                             book,
                             new Random(1),
                             (peer, address, announced, ending) -> dials.incrementAndGet())

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Resource;
 import io.quorate.node.p2p.TestPeer.Event;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameKind;
@@ -168,22 +170,20 @@ class HostilePeerTest {
 
     /** Frames that cost the sender almost nothing must not cost the receiver much. */
     @Test
-    void framesWithoutMessagesAreRateLimited() throws IOException {
-        try (TestPeer alice = TestPeer.start(1)) {
-            byte[] duplicate = Refusal.of(Refusal.Cause.DUPLICATE).encode();
-            for (FrameKind kind : List.of(FrameKind.PING, FrameKind.PEERS, FrameKind.REFUSE)) {
-                int number = 10 + kind.code();
-                for (int times = 0; times < 2; times++) {
-                    try (RawPeer peer = new RawPeer(number, alice.socket()).handshake()) {
-                        flood(peer, kind, kind == FrameKind.REFUSE ? duplicate : new byte[0]);
-                        peer.readToTheEnd();
-                    }
-                }
-                alice.await(
-                        Event.Banned.class,
-                        event -> event.peer().equals(TestPeer.key(number).peerId())
-                                && event.peerFault() == PeerFault.FLOOD);
+    void aFloodOfFramesIsReadMoreSlowlyAndIsNoFault() throws IOException {
+        try (TestPeer alice = TestPeer.start(1);
+                RawPeer peer = new RawPeer(10, alice.socket()).handshake()) {
+            LimitTree limits = alice.network().limits();
+            while (limits.exceeded().findAny().isEmpty()) {
+                peer.send(FrameKind.PING, new byte[0]);
+                peer.send(FrameKind.PEERS, new byte[0]);
             }
+
+            assertThat(limits.exceeded())
+                    .extracting(LimitTree.Exceeded::resource)
+                    .isSubsetOf(Resource.PEER_FRAMES, Resource.PEER_READ_TIME);
+            assertThat(alice.faults()).isEmpty();
+            assertThat(alice.network().peers()).hasSize(1);
         }
     }
 
@@ -195,16 +195,6 @@ class HostilePeerTest {
             untrusted.send(FrameKind.REFUSE, Refusal.of(Refusal.Cause.OTHER).encode());
 
             assertThat(untrusted.isReset()).isTrue();
-        }
-    }
-
-    private static void flood(RawPeer peer, FrameKind kind, byte[] content) {
-        try {
-            for (int i = 0; i < 100_000; i++) {
-                peer.send(kind, content);
-            }
-        } catch (IOException e) {
-            // The node has disconnected this peer, as expected.
         }
     }
 
@@ -375,8 +365,8 @@ class HostilePeerTest {
             alice.await(
                     Event.Banned.class,
                     event -> event.peer().equals(TestPeer.key(9).peerId()));
-            try (RawPeer again = new RawPeer(9, alice.socket())) {
-                assertThat(again.readToTheEnd()).contains(FrameKind.REFUSE);
+            try (TestPeer again = TestPeer.start(9, config -> config.withBootnodes(List.of(alice.address())))) {
+                again.await(Event.Refused.class, event -> event.reason().contains("refused by the peer: banned for"));
             }
         }
     }
@@ -504,7 +494,7 @@ class HostilePeerTest {
                 }
             }
 
-            assertThat(full.network().bans()).isEmpty();
+            assertThat(full.faults()).isEmpty();
         }
     }
 
@@ -541,7 +531,7 @@ class HostilePeerTest {
                                 + (i < 2 ? "an unknown handshake format" : "version 2")
                                 + ", this node version 1: run the same release of quorate on both");
             }
-            assertThat(alice.network().bans()).isEmpty();
+            assertThat(alice.faults()).isEmpty();
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.node.p2p.TestPeer.Event;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Message;
@@ -114,7 +115,7 @@ class ReconnectionTest {
             // and again when it reconnects
             bob.awaitNth(2, Event.Refused.class, event -> event.reason().contains("refused by the peer: banned for"));
             assertThat(alice.network().peers()).isEmpty();
-            assertThat(alice.network().bans()).containsEntry(PeerFault.INVALID_BLOCK, 1L);
+            assertThat(alice.faults()).hasSize(1);
         }
     }
 
@@ -126,8 +127,8 @@ class ReconnectionTest {
             for (int i = 0; i < 10; i++) {
                 alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a forged block");
             }
-            assertThat(alice.network().peer(bob.id())).isPresent();
-            assertThat(alice.network().bans()).isEmpty();
+            alice.awaitNth(2, Event.Connected.class, event -> event.peer().equals(bob.id()));
+            assertThat(alice.faults()).allMatch(fault -> fault.sanction() instanceof Reputation.Sanction.Disconnect);
         }
     }
 

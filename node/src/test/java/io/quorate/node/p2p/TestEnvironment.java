@@ -2,6 +2,7 @@ package io.quorate.node.p2p;
 
 import io.quorate.node.limits.Capacity;
 import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Rate;
 import io.quorate.node.limits.Resource;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.PartialMessages;
@@ -9,23 +10,24 @@ import io.quorate.node.p2p.connection.Traffic;
 import io.quorate.node.p2p.discovery.OwnRecord;
 import io.quorate.node.p2p.discovery.PeerBook;
 import io.quorate.node.p2p.discovery.PeerExchange;
-import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
 /** Creates the shared environment of connections, for a node without sockets. */
 final class TestEnvironment {
     private TestEnvironment() {}
+
+    static Rate recordChecks() {
+        return new Rate(Resource.PEER_RECORDS.limit(), Clocks.system());
+    }
 
     static Environment of(NetworkConfig config, PeerTable peerTable) {
         Identity own = TestPeer.identity(1);
@@ -41,11 +43,15 @@ final class TestEnvironment {
                 new Traffic(),
                 peerTable,
                 new Reputation(
-                        Clock.systemUTC(),
+                        System::currentTimeMillis,
                         config.times().initialBan(),
                         config.times().maxBan()),
                 new PeerExchange(
-                        new OwnRecord(own, listen, List.of(), config.reservedOnly()), book, () -> {}, System::nanoTime),
+                        new OwnRecord(own, listen, List.of(), config.reservedOnly()),
+                        book,
+                        recordChecks(),
+                        () -> {},
+                        () -> {}),
                 new LimitTree(Clocks.system()),
                 new PartialMessages(new Capacity(Resource.PARTIAL_MESSAGES.limit()), System::nanoTime),
                 (peer, peerFault, reason) -> {},
@@ -66,6 +72,6 @@ final class TestEnvironment {
         public void refused(FailedConnection connection) {}
 
         @Override
-        public void banned(PeerId peer, PeerFault peerFault, String reason, Duration time) {}
+        public void faulted(FaultReport report) {}
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
 import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -52,6 +54,7 @@ public final class TestPeer implements AutoCloseable {
 
     private final List<Event> events = new ArrayList<>();
     private final PeerNetwork network;
+    private final List<FaultReport> faults = new CopyOnWriteArrayList<>();
 
     private TestPeer(Identity identity, NetworkConfig config, MessageCodec codec) throws IOException {
         network = new PeerNetwork(identity, config, codec, new LimitTree(Clocks.system()));
@@ -223,6 +226,11 @@ public final class TestPeer implements AutoCloseable {
         network.close();
     }
 
+    /** The faults that this peer has reported so far. */
+    public List<FaultReport> faults() {
+        return List.copyOf(faults);
+    }
+
     private final class Recorder implements PeerNetwork.Listener {
         private void add(Event event) {
             synchronized (events) {
@@ -252,8 +260,11 @@ public final class TestPeer implements AutoCloseable {
         }
 
         @Override
-        public void banned(PeerId peer, PeerFault peerFault, String reason, Duration time) {
-            add(new Event.Banned(peer, peerFault));
+        public void faulted(FaultReport report) {
+            faults.add(report);
+            if (report.sanction() instanceof Reputation.Sanction.Ban) {
+                add(new Event.Banned(report.peer(), report.fault()));
+            }
         }
     }
 }

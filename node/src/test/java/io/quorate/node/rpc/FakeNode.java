@@ -25,6 +25,7 @@ import io.quorate.node.health.RecentViews.LastVote;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Offenders;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.NodeService;
@@ -596,6 +597,11 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public ValidatorNames names() {
         return new ValidatorNames(genesis(), epoch -> epoch(epoch).map(EpochStart::set), () -> blocks().state());
+    }
+
+    @Override
+    public List<Offenders.Offender> offenders() {
+        return List.of();
     }
 
     @Override

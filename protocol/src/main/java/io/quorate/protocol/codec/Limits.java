@@ -29,7 +29,7 @@ public final class Limits {
     public static final int MIN_TRANSACTION_BYTES = 156;
 
     /** Maximum number of transactions in a {@code TransactionsMessage}. */
-    public static final int MAX_FORWARDED = 1_000;
+    public static final int MAX_FORWARDED = 100;
 
     /** Maximum size of all transactions in a {@code TransactionsMessage}, in bytes; a single one may be longer. */
     public static final int MAX_FORWARDED_BYTES = 512 * 1024;

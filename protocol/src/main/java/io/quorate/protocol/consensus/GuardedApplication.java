@@ -70,11 +70,6 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
-    public boolean isFutile(Transaction transaction, BlockTime now) {
-        return application.isFutile(transaction, now);
-    }
-
-    @Override
     public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
         return guarded(() -> application.refuseSender(state, transaction));
     }

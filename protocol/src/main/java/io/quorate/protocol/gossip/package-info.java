@@ -5,6 +5,8 @@
  * <pre>
  *   Peers          the connected peers, and what each is known to hold
  *   Relay          forwards certificates and proposals to peers that may lack them
+ *   Forwarder      sends transactions and evidence, within the LinkBudget of each peer
+ *   Reputation     decides what a fault costs a peer; unlike the others it is thread-safe
  *   HistoryRelay   forwards the history requests of starting validators, and the responses
  *   Fetcher        requests missing blocks and certificates, from one peer after another
  *   StatusGossip   builds this replica's status, and answers those of peers
@@ -15,7 +17,7 @@
  * </pre>
  *
  * <p>Every table is bounded by the number of peers, the window of views or a stated limit. May depend on {@code types},
- * {@code ingress}, {@code port}, {@code consensus} and {@code crypto}.
+ * {@code codec}, {@code ingress}, {@code port}, {@code consensus} and {@code crypto}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.protocol.gossip;

@@ -2,7 +2,7 @@ package io.quorate.protocol.ingress;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.codec.SnapshotContent;
-import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -13,6 +13,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -29,13 +30,7 @@ public final class Ingress {
     private final MessageVerifier verifier;
     private final Knowledge replica;
     private final HeldMessages held;
-    private final Optional<TransactionCheck> check;
-
-    /** A check of a transaction against the final state. Thread-safe. */
-    public interface TransactionCheck {
-        /** Whether the transaction is worth verifying at this time. */
-        boolean admits(Transaction transaction, BlockTime now);
-    }
+    private final TransactionAdmission admission;
 
     /**
      * What a replica knows already, so that messages about it are not verified again. May be slightly out of date: then
@@ -71,8 +66,8 @@ public final class Ingress {
     }
 
     /** The ingress of a replica that shares its memory with nothing else. */
-    public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica) {
-        this(verifier, own, replica, bytes -> bytes <= HELD_BYTES);
+    public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, TransactionCheck check) {
+        this(verifier, own, replica, check, bytes -> bytes <= HELD_BYTES);
     }
 
     /**
@@ -80,46 +75,19 @@ public final class Ingress {
      *
      * @param own whether a key is one of the replica's; votes of these keys are always verified
      */
-    public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, Memory memory) {
-        this(
-                new MessageVerifier(verifier, own, new ProposalFilter(replica), new ExpectedQuorums(own, replica)),
-                replica,
-                new HeldMessages(memory),
-                Optional.empty());
-    }
-
-    private Ingress(MessageVerifier verifier, Knowledge replica, HeldMessages held, Optional<TransactionCheck> check) {
-        this.verifier = verifier;
+    public Ingress(
+            Verifier verifier, Predicate<PublicKey> own, Knowledge replica, TransactionCheck check, Memory memory) {
+        this.verifier =
+                new MessageVerifier(verifier, own, new ProposalFilter(replica), new ExpectedQuorums(own, replica));
         this.replica = replica;
-        this.held = held;
-        this.check = check;
+        this.held = new HeldMessages(memory);
+        this.admission = new TransactionAdmission(verifier, check);
     }
 
-    /**
-     * This ingress for a chain. On one of members, a transaction whose sender has no right is dropped before its signature
-     * is checked. That is no fault of the peer, as either node may be behind (consensus.md, Mempool).
-     */
-    public Ingress checking(Access access, TransactionCheck senders) {
-        return access == Access.MEMBERS ? new Ingress(verifier, replica, held, Optional.of(senders)) : this;
-    }
-
-    /** Whether {@link #receive} reads the state for this message, and so may wait for the disk. */
-    public boolean readsState(Message message) {
-        return check.isPresent()
-                && message instanceof Message.TransactionsMessage batch
+    /** Whether {@link #receive} reads the state and runs modules for this message, and so may take long. */
+    public static boolean readsState(Message message) {
+        return message instanceof Message.TransactionsMessage batch
                 && !batch.transactions().isEmpty();
-    }
-
-    private Message withoutRefused(Message message) {
-        if (check.isEmpty() || !(message instanceof Message.TransactionsMessage batch)) {
-            return message;
-        }
-        BlockTime time = replica.time();
-        return new Message.TransactionsMessage(
-                batch.round(),
-                batch.transactions().stream()
-                        .filter(transaction -> check.get().admits(transaction, time))
-                        .toList());
     }
 
     /**
@@ -153,9 +121,16 @@ public final class Ingress {
      * belongs to an epoch whose validator set is unknown: then the message is held if it may become useful.
      */
     public Optional<Input> receive(PeerId from, Message received) {
-        Message message = withoutRefused(reduce(received));
+        return receive(from, received, AdmissionMeter.NONE);
+    }
+
+    /** Like {@link #receive(PeerId, Message)}, and charges for the admission of pending transactions. */
+    public Optional<Input> receive(PeerId from, Message received, AdmissionMeter meter) {
+        Message message = reduce(received);
         EpochSets sets = replica.epochSets();
-        Verdict<Input.Received> verdict = verifier.verify(from, message, isKnown(message), sets);
+        Verdict<Input.Received> verdict = message instanceof Message.TransactionsMessage batch
+                ? admit(from, batch, meter)
+                : verifier.verify(from, message, isKnown(message), sets);
         if (verdict instanceof Verdict.Accepted<Input.Received> accepted) {
             return Optional.of(accepted.verified().value());
         }
@@ -172,6 +147,21 @@ public final class Ingress {
         return !early.epoch().isAfter(replica.epochSets().latest()) && held.remove(early)
                 ? receive(from, message)
                 : Optional.empty();
+    }
+
+    private Verdict<Input.Received> admit(PeerId from, Message.TransactionsMessage batch, AdmissionMeter meter) {
+        return admission.admit(batch.transactions(), replica.time(), meter).map(admitted -> {
+            List<Transaction> kept = admitted.value().transactions().stream()
+                    .map(Verified::value)
+                    .toList();
+            return new Input.Received(
+                    from, new Message.TransactionsMessage(batch.round(), kept), false, admitted.value());
+        });
+    }
+
+    /** Called when a block became final, so that its transactions need no longer be remembered. */
+    public void finalized(Block block) {
+        admission.finalized(block);
     }
 
     private boolean isKnown(Message message) {

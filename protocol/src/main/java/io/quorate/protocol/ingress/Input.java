@@ -37,7 +37,10 @@ public sealed interface Input {
     /** The signer answered a request. The signature is verified. */
     record Signed(SigningRequest request, Signature signature) implements Input {}
 
-    /** Transactions of clients, added together: if a block has room for all of them, it holds all or none. */
+    /**
+     * Transactions of clients that have passed every {@link TransactionCheck}. They are added together: if a block has
+     * room for all of them, it holds all or none.
+     */
     record Submitted(List<Verified<Transaction>> transactions) implements Input {
         public Submitted {
             transactions = List.copyOf(transactions);
@@ -87,7 +90,7 @@ public sealed interface Input {
         /** The certificate of a {@link Message.CertificateMessage}. */
         record NewCertificate(Verified<Certificate> certificate) implements Content {}
 
-        /** The transactions of a {@link Message.TransactionsMessage}. */
+        /** The transactions of a {@link Message.TransactionsMessage} that have passed every {@link TransactionCheck}. */
         record NewTransactions(List<Verified<Transaction>> transactions) implements Content {
             public NewTransactions {
                 transactions = List.copyOf(transactions);

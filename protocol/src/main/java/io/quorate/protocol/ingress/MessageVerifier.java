@@ -8,14 +8,14 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Vote;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Verifies the parts of a message that are new and useful to the replica. Thread-safe. */
+/**
+ * Verifies the parts of a message that are new and useful to the replica. Pending transactions go to {@link
+ * TransactionAdmission} instead. Thread-safe.
+ */
 final class MessageVerifier {
     private final Verifier verifier;
     private final Predicate<PublicKey> own;
@@ -70,9 +70,7 @@ final class MessageVerifier {
                     ? unverified()
                     : verifier.certificate(shown.certificate(), sets).map(Content.NewCertificate::new);
         }
-        if (message instanceof Message.TransactionsMessage passed) {
-            return transactions(passed.transactions());
-        }
+
         if (message instanceof Message.BlockResponse response) {
             return certificate(response.finalization().filter(any -> !known), sets)
                     .then(finalization -> verifier.block(response.block(), sets)
@@ -146,17 +144,5 @@ final class MessageVerifier {
         return certificate
                 .map(present -> verifier.certificate(present, sets).map(Optional::of))
                 .orElseGet(() -> new Verdict.Accepted<>(Verified.trusted(Optional.empty())));
-    }
-
-    private Verdict<Content.NewTransactions> transactions(List<Transaction> transactions) {
-        List<Verified<Transaction>> valid = new ArrayList<>(transactions.size());
-        for (Transaction transaction : transactions) {
-            Verdict<Transaction> verdict = verifier.transaction(transaction);
-            if (!(verdict instanceof Verdict.Accepted<Transaction> accepted)) {
-                return verdict.map(never -> new Content.NewTransactions(List.of()));
-            }
-            valid.add(accepted.verified());
-        }
-        return new Verdict.Accepted<>(Verified.trusted(new Content.NewTransactions(valid)));
     }
 }

@@ -3,15 +3,16 @@
  * simulator both use it.
  *
  * <pre>
- *   PeerRateLimiter   limits how much each peer may send
+ *   ResponseFilter    drops blocks and snapshot data that were not requested
  *   Ingress           makes an {@code Input} of a message, or holds it until its epoch begins
  *   ProposalFilter    skips the body of a proposal that is outside the window, or one too many in its round
  *   MessageVerifier   chooses the parts of a message that must be verified
+ *   TransactionAdmission  checks pending transactions, and decides who pays for that
  *   Verifier          checks signatures and shape: a valid value becomes {@code Verified}, an invalid one a {@code PeerFault}
  *   MessageFootprint  estimates the memory that a waiting message takes
  * </pre>
  *
- * <p>Classes here may be called from many threads where they say so. They do no I/O, and the clock is passed in. May
+ * <p>Classes here may be called from many threads where they say so. They do no I/O and have no clock. May
  * depend on {@code types}, {@code codec}, {@code port} and {@code crypto}.
  */
 @org.jspecify.annotations.NullMarked

@@ -3,6 +3,7 @@ package io.quorate.protocol.memory;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.MerkleState;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StagingStore.Beginning;
 import io.quorate.protocol.port.StateKey;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -296,6 +298,12 @@ public final class MemoryBlockStore implements BlockStore {
             throw new IllegalStateException("there is no state before genesis");
         }
         return state.snapshot(height());
+    }
+
+    /** One thread uses this store, so the reader needs no copy of the state. */
+    @Override
+    public <T> T read(Function<ReadableState, T> reader) {
+        return reader.apply(state());
     }
 
     @Override

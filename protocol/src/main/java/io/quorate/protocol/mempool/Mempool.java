@@ -286,6 +286,12 @@ public final class Mempool {
         return entries.values();
     }
 
+    /** The member whose share a pending transaction uses; empty for a guest, or if it is not pending. */
+    public String memberOf(TransactionId id) {
+        Entry entry = entries.get(id);
+        return entry == null ? "" : entry.share().member();
+    }
+
     /** Removes final transactions; ids that are not pending are ignored. */
     public void remove(Collection<TransactionId> ids) {
         ids.forEach(this::remove);

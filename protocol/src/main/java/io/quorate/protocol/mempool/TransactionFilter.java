@@ -1,7 +1,9 @@
 package io.quorate.protocol.mempool;
 
+import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.RefusalCode;
@@ -11,12 +13,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides which transactions are not worth a signature check. It is safe on any thread that may read the store.
+ * Checks transactions against the last final state, outside the replica. It is safe on any thread that may read the
+ * store.
  *
  * @param store the finalized chain
  * @param diskLow whether the node has reached its disk reserve
  */
-public record TransactionFilter(Application application, BlockStore store, BooleanSupplier diskLow) {
+public record TransactionFilter(Application application, BlockStore store, BooleanSupplier diskLow)
+        implements TransactionCheck {
     private static final Refusal DISK_FULL = new Refusal(
             RefusalCode.DISK_FULL.name(),
             "this node's disk is nearly full, so it admits only owner requests, declarations of readiness, revocations"
@@ -32,12 +36,8 @@ public record TransactionFilter(Application application, BlockStore store, Boole
         return BlockStore.ifReadable(() -> store.locate(id)).isPresent();
     }
 
-    /**
-     * Why the mempool would refuse a transaction whatever its signature, such as its expiry or its sender's lack of a
-     * right (consensus.md, Mempool). Empty for one of another chain, which the verifier rejects as that.
-     *
-     * @param now this node's clock
-     */
+    /** Returns nothing for a transaction of another chain, which the verifier rejects as that. */
+    @Override
     public Optional<Refusal> refuse(Transaction transaction, BlockTime now) {
         return store.head()
                 .map(head -> head.block().header())
@@ -54,18 +54,20 @@ public record TransactionFilter(Application application, BlockStore store, Boole
                 : Optional.empty();
     }
 
-    /** Whether {@link #refuse} gives no reason. */
-    public boolean admits(Transaction transaction, BlockTime now) {
-        return refuse(transaction, now).isEmpty();
+    @Override
+    public Share share(Transaction transaction) {
+        return application.share(store.state(), transaction);
     }
 
-    /**
-     * Whether a transaction from an untrusted peer is dropped unverified. The peer is not penalized.
-     *
-     * @param now this node's clock
-     * @param diskLow whether the remaining disk space is reserved for trusted senders
-     */
-    public boolean dropsUntrusted(Transaction transaction, BlockTime now, boolean diskLow) {
-        return diskLow || application.isFutile(transaction, now) || isFinalized(transaction.id());
+    @Override
+    public Optional<Refusal> withhold(Transaction transaction) {
+        // The time is read first. It is then never later than the state, so no reveal is published early.
+        BlockTime last = store.head().orElseThrow().block().header().time();
+        return store.read(state -> application
+                .withhold(state, last, transaction)
+                .map(refusal -> application
+                        .unsupported(state)
+                        .map(reason -> new Refusal(RefusalCode.UPGRADE_REQUIRED.name(), reason))
+                        .orElse(refusal)));
     }
 }

@@ -56,23 +56,14 @@ public interface Application {
 
     /**
      * Whether a replica should neither forward nor propose a transaction; returns the reason: it must not be published
-     * yet, is certain to fail, or takes a lane and {@link #refuseOverBudget} refuses it. This is not a rule for blocks, which may still
-     * hold it. Once a transaction may be published, it always may.
+     * yet, is certain to fail, or takes a lane and {@link #refuseOverBudget} refuses it. This is not a rule for blocks,
+     * which may still hold it. Once a transaction may be published, it always may. This check may be slow, so it runs
+     * outside the replica, and must be thread-safe.
      *
      * @param last the last final state
      * @param time the time of the last final block
      */
     Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction);
-
-    /**
-     * Whether every validator refuses a transaction, whatever the state, so that its signature is not worth checking.
-     * Thread-safe.
-     *
-     * @param now the clock's time, which may differ from that of blocks by up to a minute
-     */
-    default boolean isFutile(Transaction transaction, BlockTime now) {
-        return false;
-    }
 
     /**
      * Whether the sender has no right to send a transaction on this state; returns the reason. This is cheap, needs no

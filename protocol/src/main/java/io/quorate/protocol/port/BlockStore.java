@@ -16,6 +16,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -127,6 +128,13 @@ public interface BlockStore {
      * @throws IllegalStateException before genesis
      */
     StateSnapshot snapshot();
+
+    /** Runs a reader, on any thread, on a state after the head that does not change meanwhile. */
+    default <T> T read(Function<ReadableState, T> reader) {
+        try (StateSnapshot state = snapshot()) {
+            return reader.apply(state);
+        }
+    }
 
     /** Writes all changes of one finalized block in one atomic batch. Readable at once; durable after {@link #sync}. */
     void commit(Commit commit);

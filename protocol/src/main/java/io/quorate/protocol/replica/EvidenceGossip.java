@@ -5,6 +5,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.evidence.EvidencePool;
 import io.quorate.protocol.evidence.Offence;
+import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.SigningJournal;
@@ -13,7 +14,6 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
 import java.nio.ByteBuffer;
@@ -34,13 +34,11 @@ final class EvidenceGossip {
     /** Maximum length of {@link #settled}; the oldest is dropped. */
     private static final int MAX_SETTLED = 1_024;
 
-    /** Maximum number of pieces of evidence that a new peer gets at once; the rest follows by repetition. */
-    private static final int MAX_SENT_ON_CONNECT = 64;
-
     private final ChainId chain;
     private final ReplicaPorts replicaPorts;
     private final Outbox outbox;
     private final Peers peers;
+    private final Forwarder forwarder;
     private final TransactionPool transactions;
     private final EvidencePool pool = new EvidencePool();
     /**
@@ -52,11 +50,18 @@ final class EvidenceGossip {
     private Height checkedHeight = Height.ZERO;
     private int ticks;
 
-    EvidenceGossip(ChainId chain, ReplicaPorts replicaPorts, Outbox outbox, Peers peers, TransactionPool transactions) {
+    EvidenceGossip(
+            ChainId chain,
+            ReplicaPorts replicaPorts,
+            Outbox outbox,
+            Peers peers,
+            Forwarder forwarder,
+            TransactionPool transactions) {
         this.chain = chain;
         this.replicaPorts = replicaPorts;
         this.outbox = outbox;
         this.peers = peers;
+        this.forwarder = forwarder;
         this.transactions = transactions;
     }
 
@@ -102,7 +107,7 @@ final class EvidenceGossip {
     private void gossip(Evidence evidence) {
         for (PeerId peer : peers.all()) {
             if (!pool.isHeldBy(evidence, peer)) {
-                outbox.send(peer, new Message.EvidenceMessage(evidence));
+                forwarder.add(peer, evidence);
             }
         }
     }
@@ -125,9 +130,7 @@ final class EvidenceGossip {
 
     /** Sends the pooled evidence to a new peer, which may have missed it. */
     void onConnected(PeerId peer) {
-        pool.all().stream()
-                .limit(MAX_SENT_ON_CONNECT)
-                .forEach(evidence -> outbox.send(peer, new Message.EvidenceMessage(evidence)));
+        pool.all().forEach(evidence -> forwarder.add(peer, evidence));
     }
 
     /** Called when a peer disconnects. */

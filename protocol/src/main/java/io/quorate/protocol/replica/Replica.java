@@ -6,6 +6,7 @@ import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.gossip.CatchUp;
 import io.quorate.protocol.gossip.Fetcher;
+import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.Relay;
 import io.quorate.protocol.gossip.RequestServer;
@@ -75,6 +76,7 @@ public final class Replica implements Ingress.Knowledge {
     private final Outbox outbox;
     private final Peers peers = new Peers();
     private final Relay relay;
+    private final Forwarder forwarder;
     private final Fetcher fetcher;
     private final StatusGossip statusGossip;
     private final Standstill standstill;
@@ -126,8 +128,10 @@ public final class Replica implements Ingress.Knowledge {
         EpochSets sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), config.genesis());
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
         this.signer = new EpochSigner(config.genesis().chain(), replicaPorts.keys(), outbox);
-        this.pool = new TransactionPool(config.mempool(), replicaPorts, signer, outbox, peers);
-        this.evidenceGossip = new EvidenceGossip(config.genesis().chain(), replicaPorts, outbox, peers, pool);
+        this.forwarder = new Forwarder(peers, outbox);
+        this.pool = new TransactionPool(config.mempool(), replicaPorts, signer, forwarder, peers);
+        this.evidenceGossip =
+                new EvidenceGossip(config.genesis().chain(), replicaPorts, outbox, peers, forwarder, pool);
         this.effects = new ConsensusEffects(
                 replicaPorts,
                 signer,
@@ -332,7 +336,14 @@ public final class Replica implements Ingress.Knowledge {
     private void end() {
         useProvenBlocks();
         sendStatusToNewPeers();
+        // consensus.md, Admission: the votes of a step leave before anything is prepared for forwarding
+        release();
         pool.flush(consensus.state(), consensus.awaitsProposal());
+        forwarder.flush(now, pool::isPending);
+        release();
+    }
+
+    private void release() {
         if (outbox.needsSync()) {
             effects.sync(consensus.state());
         }
@@ -363,6 +374,7 @@ public final class Replica implements Ingress.Knowledge {
         peers.disconnected(peer);
         evidenceGossip.onDisconnected(peer);
         pool.disconnected(peer);
+        forwarder.disconnected(peer);
     }
 
     // ---- messages, verified
@@ -697,6 +709,7 @@ public final class Replica implements Ingress.Knowledge {
         }
         pool.expire(time());
         pool.dropRefused(time());
+        forwarder.dropSettled(pool::isPending);
         if (effects.rules().isSupported() && evidenceGossip.onTick(state, now)) {
             notifyPending();
         }

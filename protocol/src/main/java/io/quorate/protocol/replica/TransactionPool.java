@@ -2,6 +2,7 @@ package io.quorate.protocol.replica;
 
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.Admission;
@@ -12,10 +13,8 @@ import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Application.Share;
-import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Round;
@@ -34,13 +33,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Admits transactions to the mempool, and forwards them: to all peers at once, and later again to each new leader. */
+/**
+ * Adds admitted transactions to the mempool, and chooses the peers that get them: all at once, and later each new leader
+ * again.
+ */
 final class TransactionPool {
     /** A transaction that is pending for this many views is sent to each new leader again. */
     private static final long STALE_VIEWS = 3;
@@ -48,7 +49,7 @@ final class TransactionPool {
     /** A pending transaction stays if its member's balance refills within this time. */
     private static final Duration MAX_WAIT_FOR_BALANCE = Duration.ofSeconds(2);
 
-    private static final int MAX_STALE_COUNT = 100;
+    private static final int MAX_STALE_COUNT = Limits.MAX_FORWARDED;
 
     private static final int MAX_BANNED = 1_024;
 
@@ -56,7 +57,7 @@ final class TransactionPool {
 
     private final ReplicaPorts replicaPorts;
     private final EpochSigner signer;
-    private final Network network;
+    private final Forwarder forwarder;
     private final Peers peers;
     private final Mempool mempool;
     private final Isolation isolation;
@@ -82,10 +83,11 @@ final class TransactionPool {
         }
     }
 
-    TransactionPool(MempoolConfig config, ReplicaPorts replicaPorts, EpochSigner signer, Network network, Peers peers) {
+    TransactionPool(
+            MempoolConfig config, ReplicaPorts replicaPorts, EpochSigner signer, Forwarder forwarder, Peers peers) {
         this.replicaPorts = replicaPorts;
         this.signer = signer;
-        this.network = network;
+        this.forwarder = forwarder;
         this.peers = peers;
         this.mempool = new Mempool(config, new IsAccusation(replicaPorts.application()));
         Application application = replicaPorts.application();
@@ -105,13 +107,10 @@ final class TransactionPool {
             return Optional.of(new Refusal(RefusalCode.INTERNAL.name(), "a block with it could not be executed"));
         }
         BlockTime last = state.head().header().time();
-        // A peer that is ahead may send a transaction that is refused here only for now. It will send it again
-        // (STALE_VIEWS).
-        Optional<Refusal> refusal = replicaPorts
-                .application()
-                .refuse(replicaPorts.store().state(), BlockTime.max(last, now), transaction)
-                .or(() ->
-                        replicaPorts.application().withhold(replicaPorts.store().state(), last, transaction));
+
+        // The ingress has checked this too, but the transaction may have become final since.
+        Optional<Refusal> refusal =
+                replicaPorts.application().refuse(replicaPorts.store().state(), BlockTime.max(last, now), transaction);
         if (refusal.isPresent()) {
             return refusal;
         }
@@ -160,7 +159,7 @@ final class TransactionPool {
     }
 
     /**
-     * Forwards the transactions that were added in this step.
+     * Queues the transactions that were added in this step for the peers that need them.
      *
      * @param pass whether they are passed to the leader too. For one that arrives after its block was notarized, that
      *     would only cause an empty block (consensus.md, Idle)
@@ -172,47 +171,29 @@ final class TransactionPool {
         ValidatorSet set = state.epoch().set();
         Optional<PeerId> leader =
                 peers.of(state.leader(), set).filter(peer -> pass && !forwardedIn.equals(state.round()));
+        List<PeerId> all = peers.all();
         Map<PeerId, List<PeerId>> targets = new TreeMap<>();
         for (NewTransaction one : added) {
-            one.from()
-                    .ifPresent(from ->
-                            targets.computeIfAbsent(from, source -> forwardTargets(source, set, state.round())));
-        }
-        boolean own = targets.isEmpty();
-        List<Message> toAll = own ? messages(Optional.empty(), transactions(one -> true)) : List.of();
-        for (PeerId peer :
-                added.stream().allMatch(one -> one.from().isPresent()) ? recipients(targets, leader) : peers.all()) {
-            if (leader.filter(peer::equals).isPresent()) {
-                List<Transaction> due = transactions(one -> !one.from().equals(Optional.of(peer)));
-                send(peer, due.isEmpty() ? List.of() : messages(Optional.of(state.round()), due));
-                forwardedIn = due.isEmpty() ? forwardedIn : state.round();
-            } else if (own) {
-                // All peers get the same message objects, so that these are encoded once.
-                send(peer, toAll);
-            } else {
-                send(
-                        peer,
-                        messages(
-                                Optional.empty(),
-                                transactions(one -> one.from()
-                                        .map(from -> targets.getOrDefault(from, List.of())
-                                                .contains(peer))
-                                        .orElse(true))));
+            List<PeerId> recipients = one.from()
+                    .map(from -> targets.computeIfAbsent(from, source -> forwardTargets(source, set, state.round())))
+                    .orElse(all);
+            recipients.forEach(peer -> forward(peer, one.transaction()));
+            if (leader.isPresent() && !leader.equals(one.from())) {
+                forward(leader.get(), one.transaction());
+                forwarder.pass(leader.get(), state.round());
+                forwardedIn = state.round();
             }
         }
         added.clear();
     }
 
-    /** All peers that need some transaction received from another peer, in the order of {@link Peers#all}. */
-    private Collection<PeerId> recipients(Map<PeerId, List<PeerId>> targets, Optional<PeerId> leader) {
-        TreeSet<PeerId> recipients = new TreeSet<>();
-        targets.values().forEach(recipients::addAll);
-        leader.filter(peers::has).ifPresent(recipients::add);
-        return recipients;
+    private void forward(PeerId peer, Transaction transaction) {
+        forwarder.add(peer, transaction, mempool.memberOf(transaction.id()));
     }
 
-    private List<Transaction> transactions(Predicate<NewTransaction> which) {
-        return added.stream().filter(which).map(NewTransaction::transaction).toList();
+    /** Whether a transaction is in the mempool. */
+    boolean isPending(TransactionId id) {
+        return mempool.contains(id);
     }
 
     /**
@@ -234,31 +215,6 @@ final class TransactionPool {
         return validators.isEmpty() ? peers.all() : validators;
     }
 
-    private void send(PeerId peer, List<Message> messages) {
-        messages.forEach(message -> network.send(peer, message));
-    }
-
-    private static List<Message> messages(Optional<Round> round, List<Transaction> transactions) {
-        List<Message> messages = new ArrayList<>();
-        List<Transaction> chunk = new ArrayList<>();
-        int bytes = 0;
-        for (Transaction transaction : transactions) {
-            if (!chunk.isEmpty()
-                    && (chunk.size() >= Limits.MAX_FORWARDED
-                            || bytes + transaction.size() > Limits.MAX_FORWARDED_BYTES)) {
-                messages.add(new Message.TransactionsMessage(messages.isEmpty() ? round : Optional.empty(), chunk));
-                chunk = new ArrayList<>();
-                bytes = 0;
-            }
-            chunk.add(transaction);
-            bytes += transaction.size();
-        }
-        if (!chunk.isEmpty()) {
-            messages.add(new Message.TransactionsMessage(messages.isEmpty() ? round : Optional.empty(), chunk));
-        }
-        return messages;
-    }
-
     /** Called when a view was entered. Tells its leader if transactions are pending; returns whether there are any. */
     boolean enter(Round round, ValidatorIndex leader, ValidatorSet set, List<Block> inFlight) {
         // consensus.md, Mempool: passed again to each new leader
@@ -274,7 +230,8 @@ final class TransactionPool {
         }
         Optional<PeerId> direct = peers.of(leader, set);
         if (direct.isPresent()) {
-            network.send(direct.get(), new Message.TransactionsMessage(Optional.of(round), stale()));
+            stale().forEach(transaction -> forward(direct.get(), transaction));
+            forwarder.pass(direct.get(), round);
             forwardedIn = round;
         } else if (!isOwn(leader, set)) {
             sendStaleToNextPeer();
@@ -288,11 +245,9 @@ final class TransactionPool {
      */
     private void sendStaleToNextPeer() {
         List<PeerId> all = peers.all();
-        List<Transaction> stale = all.isEmpty() ? List.of() : stale();
-        if (!stale.isEmpty()) {
-            network.send(
-                    all.get((int) (viewsEntered % all.size())),
-                    new Message.TransactionsMessage(Optional.empty(), stale));
+        if (!all.isEmpty()) {
+            PeerId next = all.get((int) (viewsEntered % all.size()));
+            stale().forEach(transaction -> forward(next, transaction));
         }
     }
 

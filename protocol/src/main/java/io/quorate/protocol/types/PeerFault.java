@@ -1,6 +1,11 @@
 package io.quorate.protocol.types;
 
-/** The kinds of faults of a peer. Each is certainly the fault of the peer that sent the message, never of timing. */
+import java.util.Locale;
+
+/**
+ * The kinds of faults of a peer. Each needs content that no honest node sends, whatever third parties do. A rate or a
+ * late message is never a fault (network.md, Defence).
+ */
 public enum PeerFault {
     /** Bytes that cannot be decoded. */
     MALFORMED,
@@ -14,11 +19,10 @@ public enum PeerFault {
     /** Evidence that does not prove what it claims. */
     INVALID_EVIDENCE,
     /** A block or transaction of another chain. */
-    WRONG_CHAIN,
-    /** A block that was not requested. */
-    UNREQUESTED,
-    /** More messages than the rate limit allows. */
-    FLOOD,
-    /** Too many repetitions of old messages. */
-    REPLAY
+    WRONG_CHAIN;
+
+    /** The name in metrics and RPC results. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

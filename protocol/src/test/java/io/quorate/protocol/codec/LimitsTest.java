@@ -385,7 +385,8 @@ class LimitsTest {
     @Test
     void encodingAMessageOverItsLimitIsAProgrammingError() {
         Message pass = new Message.TransactionsMessage(
-                Optional.empty(), Collections.nCopies(Limits.MAX_FORWARDED, transaction(Transaction.MAX_BYTES / 2)));
+                Optional.empty(),
+                Collections.nCopies(3 * Limits.MAX_FORWARDED, transaction(Transaction.MAX_BYTES / 2)));
         assertThatThrownBy(() -> WireCodec.encode(pass)).isInstanceOf(IllegalStateException.class);
     }
 

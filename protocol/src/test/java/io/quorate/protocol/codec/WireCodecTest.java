@@ -233,7 +233,7 @@ class WireCodecTest {
         for (int i = 0; i <= Limits.MAX_FORWARDED; i++) {
             pass.addTransactions(ByteString.EMPTY);
         }
-        assertRefused(Wire.Envelope.newBuilder().setTransactions(pass), "more than 1000 times");
+        assertRefused(Wire.Envelope.newBuilder().setTransactions(pass), "more than 100 times");
     }
 
     @Test

@@ -12,7 +12,6 @@ import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.Timer;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Evidence;
@@ -75,7 +74,7 @@ class SenderRightsTest {
 
     private Solo replica(int self) {
         Solo solo = new Solo(chain, self);
-        solo.access = Access.MEMBERS;
+
         solo.application = new MembersOnly();
         return solo;
     }

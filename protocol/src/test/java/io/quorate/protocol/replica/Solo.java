@@ -2,6 +2,7 @@ package io.quorate.protocol.replica;
 
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verifier;
@@ -16,7 +17,6 @@ import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.VotingKeys;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
@@ -74,7 +74,6 @@ final class Solo implements Network {
     final List<ValidatorIndex> lateVoters = new ArrayList<>();
 
     Application application = new LogApplication();
-    Access access = Access.OPEN;
     boolean hasKey = true;
     /** Used instead of its local key. */
     Optional<VotingKeys> keys = Optional.empty();
@@ -136,8 +135,11 @@ final class Solo implements Network {
                 new ReplicaConfig(chain.genesis, mempool).withDoppelgangerCheck(listens), replicaPorts, verifier);
         created.start(clock);
         replica = Optional.of(created);
-        ingress = Optional.of(new Ingress(verifier, TestChain.signer(self).publicKey()::equals, created)
-                .checking(access, new TransactionFilter(application, store)::admits));
+        ingress = Optional.of(new Ingress(
+                verifier,
+                TestChain.signer(self).publicKey()::equals,
+                created,
+                new TransactionFilter(new GuardedApplication(application), store)));
         for (int i = 0; i < chain.set.size(); i++) {
             if (i != self) {
                 int peer = i;

@@ -7,6 +7,7 @@ import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
@@ -21,28 +22,40 @@ class TransactionFilterTest {
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1);
     private final Transaction transaction = chain.transaction(1);
     private final MemoryBlockStore store = new MemoryBlockStore(new MemoryDisk());
+    private Optional<String> unsupported = Optional.empty();
     private final Application application = new LogApplication() {
         @Override
-        public boolean isFutile(Transaction candidate, BlockTime now) {
-            return now.isAfter(candidate.expiry());
+        public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction candidate) {
+            return Optional.of(new Refusal("WITHHELD", "at " + time.millis()));
+        }
+
+        @Override
+        public Optional<String> unsupported(ReadableState state) {
+            return unsupported;
         }
     };
     private final TransactionFilter filter = new TransactionFilter(application, store);
 
     @Test
-    void aNewTransactionPassesUnlessTheDiskIsLow() {
-        assertThat(filter.dropsUntrusted(transaction, BlockTime.EPOCH, false)).isFalse();
-        assertThat(filter.dropsUntrusted(transaction, BlockTime.EPOCH, true)).isTrue();
+    void aTransactionIsWithheldByTheTimeOfTheLastFinalBlock() {
+        store.commit(GenesisBlock.of(chain.genesis, application));
+
+        assertThat(filter.withhold(transaction))
+                .contains(new Application.Refusal(
+                        "WITHHELD", "at " + chain.genesis.time().millis()));
     }
 
     @Test
-    void aFutileTransactionIsDropped() {
-        assertThat(filter.dropsUntrusted(transaction, transaction.expiry().plus(Duration.ofSeconds(1)), false))
-                .isTrue();
+    void aNodeThatLacksAnUpgradeSaysSo() {
+        store.commit(GenesisBlock.of(chain.genesis, application));
+        unsupported = Optional.of("install the upgrade");
+
+        assertThat(filter.withhold(transaction))
+                .contains(new Application.Refusal("UPGRADE_REQUIRED", "install the upgrade"));
     }
 
     @Test
-    void aFinalizedTransactionIsDropped() {
+    void aFinalizedTransactionIsRecognized() {
         store.commit(GenesisBlock.of(chain.genesis, application));
         store.commit(new BlockStore.Commit(
                 TestChain.holding(chain.block(chain.root, 1, 1), List.of(transaction), 1),
@@ -53,8 +66,7 @@ class TransactionFilterTest {
                 Optional.empty(),
                 List.of()));
 
-        assertThat(filter.dropsUntrusted(transaction, BlockTime.EPOCH, false)).isTrue();
-        assertThat(filter.dropsUntrusted(chain.transaction(2), BlockTime.EPOCH, false))
-                .isFalse();
+        assertThat(filter.isFinalized(transaction.id())).isTrue();
+        assertThat(filter.isFinalized(chain.transaction(2).id())).isFalse();
     }
 }

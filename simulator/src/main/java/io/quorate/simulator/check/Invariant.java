@@ -24,8 +24,12 @@ public enum Invariant {
     DETERMINISM("a module is not deterministic", true),
     /** What the test of a module demands of every final state. */
     MODULE_INVARIANT("an invariant of a module does not hold", true),
-    /** No honest validator is accused or punished. */
+    /** No honest validator is accused or punished, and no honest node penalizes an honest peer. */
     HONEST_ACCUSED("an honest validator is accused", true),
+    /** No honest node bans a validator of its current set. */
+    VALIDATOR_BANNED("a node bans a validator by itself", true),
+    /** The transactions and evidence that an honest node sends over a link stay within the link's budget. */
+    LINK_BUDGET("a node forwards more than the budget of a link", true),
     /**
      * After a fork, evidence names validators with a third of the power, unless Byzantine validators have two thirds.
      */

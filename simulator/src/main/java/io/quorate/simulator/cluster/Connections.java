@@ -1,13 +1,18 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.evidence.Offence;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.port.Network;
+import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.Violation;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.Optional;
 
@@ -15,6 +20,8 @@ import java.util.Optional;
  * The connections of a node, and what it sends over them. Checks each message and vote of an honest node as it leaves.
  */
 final class Connections implements Network {
+    private static final Duration BAN = Duration.ofMinutes(1);
+
     private final World world;
     private final SimulatedNode node;
     private final VotePrerequisites votePrerequisites;
@@ -22,6 +29,8 @@ final class Connections implements Network {
     private final LostVotes lostVotes;
     private final BitSet connected = new BitSet();
     private final EvidenceDeliveries evidenceDeliveries = new EvidenceDeliveries();
+    private final LinkBudgetCheck linkBudgets;
+    private final Reputation reputation;
     private long earliestDeparture;
 
     Connections(
@@ -35,6 +44,8 @@ final class Connections implements Network {
         this.votePrerequisites = votePrerequisites;
         this.resendCheck = resendCheck;
         this.lostVotes = lostVotes;
+        this.linkBudgets = new LinkBudgetCheck(node.number());
+        this.reputation = new Reputation(() -> world.queue().now() / 1_000, BAN, BAN);
     }
 
     boolean has(SimulatedNode other) {
@@ -43,6 +54,7 @@ final class Connections implements Network {
 
     void add(SimulatedNode other) {
         connected.set(other.number());
+        linkBudgets.connected(other.number());
     }
 
     void remove(SimulatedNode other) {
@@ -90,6 +102,9 @@ final class Connections implements Network {
 
     private void transmit(SimulatedNode to, Message message) {
         node.disk().pass();
+        if (node.isHonest()) {
+            linkBudgets.sent(to.number(), message, node.clock().at(world.queue().now()));
+        }
         node.byzantineBehavior()
                 .ifPresentOrElse(
                         byzantineBehavior -> byzantineBehavior.distort(
@@ -150,6 +165,27 @@ final class Connections implements Network {
         world.report(observer -> observer.penalized(world.queue().now(), node.number(), other.number(), peerFault));
         if (node.isHonest()) {
             world.checker().penalized(node.validator(), other.validator(), peerFault + ": " + reason);
+            checkSanction(other, peerFault);
+        }
+    }
+
+    /**
+     * Asks the node's own policy what the fault costs. The sanction is not carried out: an attacker that keeps its
+     * connection is the harder test.
+     */
+    private void checkSanction(SimulatedNode other, PeerFault peerFault) {
+        boolean isValidator = node.replica()
+                .map(Replica::epochSets)
+                .flatMap(sets -> sets.get(sets.latest()))
+                .flatMap(set -> set.indexOf(other.key()))
+                .isPresent();
+        Reputation.Sanction sanction = reputation.penalize(other.id(), peerFault, isValidator);
+        if (isValidator
+                && (sanction instanceof Reputation.Sanction.Ban
+                        || reputation.banned(other.id(), true).isPresent())) {
+            throw new Violation(
+                    Invariant.VALIDATOR_BANNED,
+                    "node " + node.number() + " bans node " + other.number() + " for " + peerFault);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.MerkleState;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
@@ -19,6 +20,7 @@ import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /** A store as its node reads it, with history that may be damaged. The checks read the store behind it. */
@@ -142,6 +144,11 @@ final class DamageableStore implements BlockStore {
     @Override
     public StateSnapshot snapshot() {
         return store.snapshot();
+    }
+
+    @Override
+    public <T> T read(Function<ReadableState, T> reader) {
+        return store.read(reader);
     }
 
     @Override

@@ -1,22 +1,23 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.consensus.GuardedApplication;
-import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
-import io.quorate.protocol.ingress.PeerRateLimiter;
+import io.quorate.protocol.ingress.ResponseFilter;
+import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.TransactionFilter;
+import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.replica.Replica;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Vote;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The inbound path of one node: messages are rate-limited, then verified as in the daemon. Messages of the next epoch
+ * The inbound path of one node: unrequested responses are dropped, and the rest is verified as in the daemon. Messages of the next epoch
  * wait until that begins.
  */
 final class MessageIntake {
@@ -26,7 +27,7 @@ final class MessageIntake {
     private final ExpectedEvidence expectedEvidence;
     private final StepInputs inputs;
     private final VerificationCheck verification;
-    private PeerRateLimiter rateLimiter;
+    private ResponseFilter responses;
     private Optional<Ingress> ingress = Optional.empty();
 
     MessageIntake(
@@ -41,54 +42,50 @@ final class MessageIntake {
         this.expectedEvidence = expectedEvidence;
         this.inputs = inputs;
         this.verification = new VerificationCheck(node.number());
-        this.rateLimiter = newRateLimiter(false);
-    }
-
-    private PeerRateLimiter newRateLimiter(boolean restarted) {
-        return new PeerRateLimiter(connections, () -> 1_000 * world.queue().now(), node::finalizedRound, restarted);
+        this.responses = new ResponseFilter(connections);
     }
 
     /** The node starts. Returns its network, which observes the requests that it sends. */
-    Network start(boolean restarted) {
-        rateLimiter = newRateLimiter(restarted);
-        return rateLimiter;
+    Network start() {
+        responses = new ResponseFilter(connections);
+        return responses;
     }
 
     /** The node's replica has started. */
     void open(Replica started) {
         verification.clear();
-        TransactionFilter filter = new TransactionFilter(new GuardedApplication(world.application()), node.history());
-        ingress = Optional.of(new Ingress(world.verifier(), node.key()::equals, started)
-                .checking(world.genesis().access(), filter::admits));
+        ingress = Optional.of(new Ingress(world.verifier(), node.key()::equals, started, filter()));
+    }
+
+    private TransactionFilter filter() {
+        return new TransactionFilter(new GuardedApplication(world.application()), node.history());
+    }
+
+    /** A client submits a transaction with a valid signature. As in the daemon, it is checked before the replica gets it. */
+    void submit(Verified<Transaction> verified) {
+        if (!node.isRunning()) {
+            return;
+        }
+        Transaction transaction = verified.value();
+        TransactionFilter filter = filter();
+        Optional<Refusal> refusal =
+                filter.refuse(transaction, node.clock().at(world.queue().now())).or(() -> filter.withhold(transaction));
+        if (refusal.isPresent()) {
+            world.clients().answered(node, transaction.id(), refusal);
+        } else {
+            node.step(new Input.Submitted(List.of(verified)));
+        }
     }
 
     /** A message arrives. */
     void receive(SimulatedNode from, Message message) {
         if (message instanceof Message.SnapshotMessage snapshot) {
-            if (node.isOnline() && rateLimiter.admit(from.id(), message)) {
+            if (node.isOnline() && responses.admit(from.id(), message)) {
                 node.sync().ifPresent(sync -> sync.step(Ingress.snapshot(from.id(), snapshot)));
             }
-        } else if (node.isRunning() && rateLimiter.admit(from.id(), message)) {
-            check(from, filter(from, message));
+        } else if (node.isRunning() && responses.admit(from.id(), message)) {
+            check(from, message);
         }
-    }
-
-    /** As in the daemon, a peer outside the validator set is untrusted. */
-    private Message filter(SimulatedNode from, Message message) {
-        if (!(message instanceof Message.TransactionsMessage batch)) {
-            return message;
-        }
-        EpochSets sets = node.replica().orElseThrow().epochSets();
-        if (sets.get(sets.latest()).flatMap(set -> set.indexOf(from.key())).isPresent()) {
-            return message;
-        }
-        TransactionFilter filter = new TransactionFilter(world.application(), node.history());
-        BlockTime now = node.clock().at(world.queue().now());
-        return new Message.TransactionsMessage(
-                batch.round(),
-                batch.transactions().stream()
-                        .filter(transaction -> !filter.dropsUntrusted(transaction, now, false))
-                        .toList());
     }
 
     /** Checks the messages again that waited for the epoch that has begun. */
@@ -128,7 +125,6 @@ final class MessageIntake {
     /** The connection to a peer ended. */
     void forget(SimulatedNode peer) {
         ingress.ifPresent(current -> current.forget(peer.id()));
-        rateLimiter.forget(peer.id());
     }
 
     /** The node stopped. */

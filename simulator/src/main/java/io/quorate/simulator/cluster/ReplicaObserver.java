@@ -35,23 +35,11 @@ final class ReplicaObserver implements Observer {
     /** Certificates of the current step. A kill before the end of the step discards them. */
     private final List<Certificate> stepCertificates = new ArrayList<>();
 
-    private Round finalized = Round.GENESIS;
-
     ReplicaObserver(World world, SimulatedNode node, Connections connections, ExpectedEvidence expectedEvidence) {
         this.world = world;
         this.node = node;
         this.connections = connections;
         this.expectedEvidence = expectedEvidence;
-    }
-
-    /** The latest finalized round. */
-    Round finalizedRound() {
-        return finalized;
-    }
-
-    /** The replica started at this finalized round. */
-    void started(Round round) {
-        finalized = round;
     }
 
     /** Discards the certificates of the current step. */
@@ -152,7 +140,7 @@ final class ReplicaObserver implements Observer {
             List<TransactionResult> results,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
-        finalized = round;
+
         if (node.isHonest()) {
             world.checker().finalized(node.validator(), block, results);
             world.checker()

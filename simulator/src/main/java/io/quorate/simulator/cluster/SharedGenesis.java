@@ -63,11 +63,6 @@ public class SharedGenesis implements Application {
     }
 
     @Override
-    public boolean isFutile(Transaction transaction, BlockTime now) {
-        return application.isFutile(transaction, now);
-    }
-
-    @Override
     public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
         return application.refuseSender(state, transaction);
     }

@@ -331,11 +331,6 @@ final class SimulatedNode {
         return incarnation;
     }
 
-    /** The latest finalized round. */
-    Round finalizedRound() {
-        return replicaObserver.finalizedRound();
-    }
-
     /** Checks that the state after its last block has the root that the header names. */
     void checkRoot(Block block) {
         replicaObserver.checkRoot(block);
@@ -360,7 +355,7 @@ final class SimulatedNode {
 
     private void open() {
         incarnation++;
-        Network network = intake.start(incarnation > 1);
+        Network network = intake.start();
         sync.ifPresent(SimulatedSync::install);
         if (sync.filter(SimulatedSync::bootstraps).isPresent()) {
             sync.orElseThrow().start(network);
@@ -392,7 +387,7 @@ final class SimulatedNode {
         Replica started = new Replica(
                 isTwin() || world.costs().isPresent() ? config.resuming() : config, replicaPorts, world.verifier());
         started.start(clock.at(world.queue().now()));
-        replicaObserver.started(started.snapshot().finalizedRound());
+
         replicaObserver.reportCertificates();
         if (isHonest()) {
             world.checker().restarted(validator, store.height());
@@ -694,7 +689,7 @@ final class SimulatedNode {
 
     /** A client submits a transaction that is already verified. */
     void submit(Verified<Transaction> transaction) {
-        step(new Input.Submitted(List.of(transaction)));
+        intake.submit(transaction);
     }
 
     private void fire(Timer timer) {

@@ -2,6 +2,7 @@ package io.quorate.simulator.explore;
 
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
@@ -153,7 +154,10 @@ final class ExplorerReplica implements Network, Observer {
     boolean receive(PeerId from, Message message) {
         // The entrance holds nothing from one message to the next: the explorer itself delivers messages again.
         Ingress ingress = new Ingress(
-                explorerChain.verifier, explorerChain.signer(validator).publicKey()::equals, replica);
+                explorerChain.verifier,
+                explorerChain.signer(validator).publicKey()::equals,
+                replica,
+                TransactionCheck.NONE);
         Optional<Input> input = ingress.receive(from, message);
         input.ifPresent(this::step);
         return input.filter(Input.Received.class::isInstance).isPresent();

@@ -31,6 +31,22 @@ public sealed interface AdmissionDecision {
     }
 
     /**
+     * The peer proved the consensus key of an expelled member, and a validator set still needs that key. It takes part in
+     * consensus and in nothing else. It is sent pending transactions, because it may lead a view.
+     */
+    record ConsensusOnly(Principal principal) implements AdmissionDecision {
+        @Override
+        public boolean sends(Message message) {
+            return !(message instanceof Message.SnapshotMessage || message instanceof Message.EvidenceMessage);
+        }
+
+        @Override
+        public boolean receives(Message message) {
+            return sends(message) && !(message instanceof Message.TransactionsMessage);
+        }
+    }
+
+    /**
      * The peer is unknown, but may be a member in blocks that this node lacks. It may offer finalizations and what they
      * prove, and is served nothing.
      */

@@ -33,7 +33,10 @@ public record AdmissionPolicy(Mode mode, Roster roster, boolean fresh) {
     public AdmissionDecision decide(PublicKey nodeKey, Optional<PublicKey> consensusKey, boolean named) {
         Optional<String> member = roster.member(nodeKey, consensusKey);
         if (member.isPresent()) {
-            return new AdmissionDecision.Admitted(new Principal.Member(member.get()));
+            Principal principal = new Principal.Member(member.get());
+            return roster.expelled().contains(member.get())
+                    ? new AdmissionDecision.ConsensusOnly(principal)
+                    : new AdmissionDecision.Admitted(principal);
         }
         // A revoked key may be stolen, so it is no longer the node that the operator meant.
         if (roster.revoked().contains(nodeKey)) {
@@ -56,7 +59,10 @@ public record AdmissionPolicy(Mode mode, Roster roster, boolean fresh) {
 
     /** Whether this node passes on the address record of another node with these keys. */
     public boolean relays(PublicKey nodeKey, Optional<PublicKey> consensusKey) {
-        return mode == Mode.OPEN_CHAIN || roster.member(nodeKey, consensusKey).isPresent();
+        return mode == Mode.OPEN_CHAIN
+                || roster.member(nodeKey, consensusKey)
+                        .filter(member -> !roster.expelled().contains(member))
+                        .isPresent();
     }
 
     /** The same policy, which also admits these validators. A new set is known before the roster is read again. */

@@ -14,19 +14,22 @@ import java.util.Set;
  * @param nodeKeys the member of each active node key
  * @param revoked node keys that were revoked, or whose member was expelled; at least those of the peers that the operator named
  * @param consensusKeys the member of each key in the previous, current or next validator set
+ * @param expelled the names of the expelled members
  * @param addresses the addresses that members have put on chain, each with a peer id
  */
 public record Roster(
         Map<PublicKey, String> nodeKeys,
         Set<PublicKey> revoked,
         Map<PublicKey, String> consensusKeys,
+        Set<String> expelled,
         List<Multiaddr> addresses) {
-    public static final Roster EMPTY = new Roster(Map.of(), Set.of(), Map.of(), List.of());
+    public static final Roster EMPTY = new Roster(Map.of(), Set.of(), Map.of(), Set.of(), List.of());
 
     public Roster {
         nodeKeys = Map.copyOf(nodeKeys);
         revoked = Set.copyOf(revoked);
         consensusKeys = Map.copyOf(consensusKeys);
+        expelled = Set.copyOf(expelled);
         addresses = List.copyOf(addresses);
     }
 
@@ -39,6 +42,6 @@ public record Roster(
     Roster withValidators(Set<PublicKey> keys) {
         Map<PublicKey, String> all = new LinkedHashMap<>(consensusKeys);
         keys.forEach(key -> all.putIfAbsent(key, "validator " + key.address().toHex()));
-        return new Roster(nodeKeys, revoked, all, addresses);
+        return new Roster(nodeKeys, revoked, all, expelled, addresses);
     }
 }

@@ -40,7 +40,7 @@ public enum FrameKind {
         return this == HELLO || this == ACCEPT || this == REFUSE;
     }
 
-    /** Whether the frame contains a message or a chunk of one. Those are rate-limited by message. */
+    /** Whether the frame contains a message or a chunk of one. */
     public boolean carriesMessage() {
         return this == MESSAGE || this == BEGIN || this == MORE;
     }

@@ -87,7 +87,7 @@ public final class Reassembly {
         return add(chunk);
     }
 
-    /** Rejects chunks that are not full, because the rate limit counts messages and not chunks. */
+    /** Rejects chunks that are not full, because many short ones would only cost this node more work. */
     private static void requireFull(ByteBuf chunk, long left) {
         long full = Math.min(left, Frame.CHUNK_BYTES);
         if (chunk.readableBytes() != full) {

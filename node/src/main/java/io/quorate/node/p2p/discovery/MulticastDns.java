@@ -2,7 +2,9 @@ package io.quorate.node.p2p.discovery;
 
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.p2p.identity.Identity;
+import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.Transport;
 import io.quorate.protocol.types.ChainId;
 import java.io.BufferedReader;
@@ -81,7 +83,8 @@ public final class MulticastDns implements AutoCloseable {
         this.exchange = exchange;
         this.listen = listen;
         InetAddress source = listen.getAddress().isLoopbackAddress() ? listen.getAddress() : GROUP;
-        this.localNetwork = new PeerExchange.Sender(identity.nodeKey().peerId(), source, true);
+        this.localNetwork =
+                new PeerExchange.Sender(identity.nodeKey().peerId(), source, ResourceScope.publicHost(Origin.UNKNOWN));
         this.service = service(identity.chain());
     }
 

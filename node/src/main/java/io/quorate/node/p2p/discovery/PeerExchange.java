@@ -2,8 +2,9 @@ package io.quorate.node.p2p.discovery;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.transport.AddressRange;
-import io.quorate.protocol.ingress.TokenBucket;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,69 +14,64 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
  * Exchanges signed peer records with peers. A node sends records when a peer connects, and periodically to a random
- * peer. It forwards a new record to all other peers if it came from the peer that it describes. See network.md,
+ * peer. It forwards a new record to all other peers if it came from the peer that it describes. Such records wait
+ * here, only the newest of each peer, and leave at a fixed rate, however fast their senders change them. See network.md,
  * Discovery.
  */
 public final class PeerExchange {
     private static final int SAMPLE_SIZE = 31;
 
-    /** Burst of records accepted from one peer. The limit survives reconnections. */
-    private static final int RECORDS_BURST = 256;
+    /** The pause before each batch of forwarded records. */
+    public static final Duration FORWARD_INTERVAL = Duration.ofMillis(500);
 
-    private static final Duration RECORD_INTERVAL = Duration.ofMillis(250);
-    private static final int MAX_SENDERS = 1_024;
+    /** With the interval this makes half of a sender's share of {@code Resource.PEER_RECORDS}. */
+    static final int FORWARDED_AT_ONCE = 4;
 
-    /** Burst of signatures checked for all untrusted peers together, because anybody can make peer keys. */
-    private static final int CHECKS_BURST = 1_024;
-
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(2);
-
-    /** Burst of untrusted peers' records forwarded to all peers, because any number of untrusted peers may connect. */
-    private static final int FORWARDS_BURST = 64;
-
-    /** A forwarded record costs two of the allowance that this node has at each peer. Most of that must remain. */
-    private static final Duration FORWARD_INTERVAL = RECORD_INTERVAL.multipliedBy(8);
+    /** Further records are not forwarded. They still spread by the periodic exchange and by lookups. */
+    static final int MAX_WAITING = 256;
 
     /** Records in the response to a lookup. */
     private static final int LOOKUP_RECORDS = 16;
+
+    /** A lookup searches the whole book, and costs its sender as much as this many new records. */
+    private static final int LOOKUP_COST = 4;
 
     /** Number of peers to ask at a time. */
     private static final int LOOKUP_FANOUT = 3;
 
     /**
-     * What to send in reaction to a message.
+     * The sender of records.
      *
-     * @param forward the sender's own record if it is new, for all other peers
-     * @param answer records for the sender, if it sent a lookup
+     * @param scope pays for the signature checks
      */
-    public record Received(List<PeerRecord> forward, List<PeerRecord> answer) {
-        private static final Received NOTHING = new Received(List.of(), List.of());
-    }
-
-    /** The sender of records. */
-    public record Sender(PeerId peer, InetAddress address, boolean untrusted) {}
+    public record Sender(PeerId peer, InetAddress address, ResourceScope scope) {}
 
     private final OwnRecord own;
     private final PeerBook book;
+    private final Rate checks;
     private final Runnable onChange;
-    private final LongSupplier nanoClock;
-    private final TokenBucket checks;
-    private final TokenBucket forwards;
-    private final Map<PeerId, TokenBucket> allowances = new LinkedHashMap<>(16, 0.75f, true);
+    private final Runnable scheduleForwarding;
 
-    /** @param onChange run on any thread when the book has something new */
-    public PeerExchange(OwnRecord own, PeerBook book, Runnable onChange, LongSupplier nanoClock) {
+    // guarded by this
+    private final Map<PeerId, PeerRecord> waiting = new LinkedHashMap<>();
+
+    /**
+     * Creates the exchange. Both callbacks run on any thread, and must not block.
+     *
+     * @param checks the rate at which each sender's new records are verified
+     * @param onChange run when the book has something new
+     * @param scheduleForwarding run when {@link #takeForwarded} must be called once more, after {@link #FORWARD_INTERVAL}
+     */
+    public PeerExchange(OwnRecord own, PeerBook book, Rate checks, Runnable onChange, Runnable scheduleForwarding) {
         this.own = own;
         this.book = book;
+        this.checks = checks;
         this.onChange = onChange;
-        this.nanoClock = nanoClock;
-        this.checks = new TokenBucket(CHECKS_BURST, CHECK_INTERVAL, nanoClock);
-        this.forwards = new TokenBucket(FORWARDS_BURST, FORWARD_INTERVAL, nanoClock);
+        this.scheduleForwarding = scheduleForwarding;
     }
 
     /** Signs this node's own record again, because the validator's key or the machine's address has changed. */
@@ -103,57 +99,61 @@ public final class PeerExchange {
     }
 
     /**
-     * Handles encoded records from a peer. Ignores records over the sender's rate limit; exceeding it is not a fault.
-     * Answers its lookup.
+     * Handles encoded records from a peer. Ignores new records and lookups over the sender's share; exceeding it is not a fault.
      *
+     * @return the answer to the sender's lookup, if it sent one
      * @throws IllegalArgumentException if the bytes are malformed or a signature is invalid
      */
-    public Received receive(Sender from, byte[] encoded) {
-        TokenBucket allowance = allowance(from.peer());
-        if (!tryTake(allowance)) {
-            return Received.NOTHING;
-        }
+    public List<PeerRecord> receive(Sender from, byte[] encoded) {
         PeersMessage message = PeersMessage.decode(encoded);
-        List<PeerRecord> toForward = new ArrayList<>();
         boolean changed = false;
         for (PeerRecord record : message.records()) {
-            if (!tryTake(allowance)) {
-                break;
-            }
             if (isUseful(record, from) && learn(record, from)) {
                 changed = true;
-                if (record.peer().equals(from.peer()) && (!from.untrusted() || tryTake(forwards))) {
-                    toForward.add(record);
+                if (record.peer().equals(from.peer())) {
+                    forwardLater(record);
                 }
             }
         }
         if (changed) {
             onChange.run();
         }
-        return new Received(
-                toForward,
-                message.lookup().map(target -> answer(target, allowance)).orElse(List.of()));
+        return message.lookup()
+                .filter(any -> checks.tryCharge(from.scope(), LOOKUP_COST))
+                .map(target -> book.nearest(target, LOOKUP_RECORDS))
+                .orElse(List.of());
+    }
+
+    /** A newer record takes the place of its predecessor in the queue, so changing it often gains a peer nothing. */
+    private synchronized void forwardLater(PeerRecord record) {
+        if (waiting.isEmpty()) {
+            scheduleForwarding.run();
+        }
+        if (waiting.size() < MAX_WAITING || waiting.containsKey(record.peer())) {
+            waiting.put(record.peer(), record);
+        }
+    }
+
+    /** Removes the next records that are to be sent to all peers other than those that they describe. */
+    public synchronized List<PeerRecord> takeForwarded() {
+        List<PeerRecord> due =
+                waiting.values().stream().limit(FORWARDED_AT_ONCE).toList();
+        due.forEach(record -> waiting.remove(record.peer()));
+        if (!waiting.isEmpty()) {
+            scheduleForwarding.run();
+        }
+        return due;
     }
 
     /**
      * Handles a record from the local network. Such a record comes again and again, and names no validator. So it is
-     * ignored if the book has its address or a newer record: it must neither use up the allowance, nor replace a validator's record.
+     * ignored if the book has its address or a newer record: it must neither use up the share, nor replace a validator's record.
      */
     void receiveLocal(Sender localNetwork, byte[] encoded) {
         if (!PeersMessage.decode(encoded).records().stream()
                 .allMatch(record -> book.hasAddresses(record) || !book.isNew(record))) {
             receive(localNetwork, encoded);
         }
-    }
-
-    /** A response costs the requester as much as if it had sent the records. */
-    private List<PeerRecord> answer(Hash target, TokenBucket allowance) {
-        for (int i = 0; i < LOOKUP_RECORDS; i++) {
-            if (!tryTake(allowance)) {
-                return List.of();
-            }
-        }
-        return book.nearest(target, LOOKUP_RECORDS);
     }
 
     /**
@@ -181,7 +181,7 @@ public final class PeerExchange {
     private boolean learn(PeerRecord record, Sender from) {
         AddressRange range = AddressRange.network(from.address());
         boolean isNew = book.isNew(record);
-        if (isNew && from.untrusted() && !tryTake(checks)) {
+        if (isNew && !checks.tryCharge(from.scope(), 1)) {
             return false;
         }
         boolean added = isNew && book.learn(record, range);
@@ -192,18 +192,5 @@ public final class PeerExchange {
             book.sentByPeer(record.peer());
         }
         return added;
-    }
-
-    private synchronized TokenBucket allowance(PeerId from) {
-        TokenBucket allowance =
-                allowances.computeIfAbsent(from, peer -> new TokenBucket(RECORDS_BURST, RECORD_INTERVAL, nanoClock));
-        if (allowances.size() > MAX_SENDERS) {
-            allowances.remove(allowances.keySet().iterator().next());
-        }
-        return allowance;
-    }
-
-    private synchronized boolean tryTake(TokenBucket bucket) {
-        return bucket.tryTake();
     }
 }

@@ -2,13 +2,14 @@ package io.quorate.node.p2p.discovery;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.node.p2p.discovery.PeerBook.Reached;
-import io.quorate.node.p2p.discovery.Reputation.Ban;
 import io.quorate.node.p2p.identity.PeerIds;
 import io.quorate.node.p2p.wire.PeerWire;
 import io.quorate.node.transport.AddressRange;
 import io.quorate.protocol.codec.MessageShape;
 import io.quorate.protocol.codec.MessageShape.Field;
 import io.quorate.protocol.codec.Parsing;
+import io.quorate.protocol.gossip.Reputation;
+import io.quorate.protocol.gossip.Reputation.OperatorBan;
 import io.quorate.protocol.types.ValidatorSet;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the data of the {@link PeerBook} and the {@link Reputation} on disk, so that a restarted node needs no
- * bootnode and bans stay in force (network.md, Discovery and Defence). A thread of its own writes changes periodically
+ * bootnode and the operator's bans stay in force (network.md, Discovery and Defence). A thread of its own writes changes periodically
  * and on close, so a flood of changes costs one small file per period. A damaged file is ignored and does not prevent a
  * start.
  * {@code peer.proto} describes the files.
@@ -52,10 +53,7 @@ public final class PeerFiles implements AutoCloseable {
     private static final MessageShape BANS = MessageShape.of(
             "list of bans",
             Field.messages(
-                    1,
-                    MessageShape.of(
-                            "ban", Field.bytes(1, MAX_ID_BYTES), Field.number(2), Field.number(3), Field.number(4)),
-                    Reputation.MAX_PEERS));
+                    1, MessageShape.of("ban", Field.bytes(1, MAX_ID_BYTES), Field.number(2)), Reputation.MAX_PEERS));
 
     private final PeerBook book;
     private final Reputation reputation;
@@ -135,11 +133,7 @@ public final class PeerFiles implements AutoCloseable {
 
     private void readBans(byte[] content) {
         reputation.restore(Parsing.parse(content, BANS, PeerWire.Bans.parser()).getBansList().stream()
-                .map(ban -> new Ban(
-                        PeerIds.parse(ban.getPeerId()),
-                        ban.getUntil(),
-                        Math.max(0, ban.getCount()),
-                        ban.getByOperator()))
+                .map(ban -> new OperatorBan(PeerIds.parse(ban.getPeerId()), ban.getUntil()))
                 .toList());
     }
 
@@ -193,12 +187,9 @@ public final class PeerFiles implements AutoCloseable {
 
     private byte[] encodeBans() {
         PeerWire.Bans.Builder wire = PeerWire.Bans.newBuilder();
-        for (Ban ban : reputation.kept()) {
-            wire.addBans(PeerWire.Bans.Ban.newBuilder()
-                    .setPeerId(ban.peer().text())
-                    .setUntil(ban.untilMillis())
-                    .setCount(ban.times())
-                    .setByOperator(ban.byOperator()));
+        for (OperatorBan ban : reputation.operatorBans()) {
+            wire.addBans(
+                    PeerWire.Bans.Ban.newBuilder().setPeerId(ban.peer().text()).setUntil(ban.untilMillis()));
         }
         return wire.build().toByteArray();
     }

@@ -69,7 +69,7 @@ public record PeerRecord(
         return new PeerRecord(key.publicKey(), number, own, validator, signature);
     }
 
-    PeerId peer() {
+    public PeerId peer() {
         return PeerIds.of(nodeKey);
     }
 

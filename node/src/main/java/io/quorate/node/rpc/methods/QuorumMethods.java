@@ -8,6 +8,7 @@ import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.IsolatedSubmitter;
 import io.quorate.api.rpc.ConsensusAnswers.MemberFault;
+import io.quorate.api.rpc.ConsensusAnswers.Offender;
 import io.quorate.api.rpc.ConsensusAnswers.Quorums;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.SpentBudget;
@@ -145,6 +146,9 @@ final class QuorumMethods {
                 BlockStore.ifReadable(() -> Optional.of(spentBudgets(snapshot))).orElse(List.of()),
                 snapshot.isolated().stream()
                         .map(one -> new IsolatedSubmitter(one.submitter().label(), one.modules()))
+                        .toList(),
+                node.offenders().stream()
+                        .map(one -> new Offender(one.member(), List.copyOf(one.exceeded()), List.copyOf(one.faults())))
                         .toList(),
                 health.clockOffset().toMillis(),
                 skewed,

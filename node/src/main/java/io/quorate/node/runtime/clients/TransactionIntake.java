@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Accepts clients' transactions: verifies them, passes them to the replica and returns the results. While the backlog
  * is full it refuses them without verification, which would take processing time from consensus. It also
- * checks the expiry and the sender's right before the signature.
+ * checks the expiry and the sender's right before the signature, and the operations after it.
  */
 public final class TransactionIntake implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionIntake.class);
@@ -51,6 +51,7 @@ public final class TransactionIntake implements Observer {
     private final Executor executor;
     private final Predicate<Transaction> full;
     private final Function<Transaction, Optional<Refusal>> refusals;
+    private final Function<Transaction, Optional<Refusal>> withheld;
     private final BooleanSupplier leftBehind;
     private final Predicate<TransactionId> done;
     private final ConcurrentHashMap<TransactionId, Waiting> waiting = new ConcurrentHashMap<>();
@@ -75,6 +76,7 @@ public final class TransactionIntake implements Observer {
      *
      * @param full whether the backlog is full for a transaction
      * @param refusals why a transaction is refused whatever its signature
+     * @param withheld why a validly signed transaction is refused; this may be slow
      * @param leftBehind whether the node cannot catch up with its peers
      * @param done whether a transaction is already final
      */
@@ -84,6 +86,7 @@ public final class TransactionIntake implements Observer {
             Executor executor,
             Predicate<Transaction> full,
             Function<Transaction, Optional<Refusal>> refusals,
+            Function<Transaction, Optional<Refusal>> withheld,
             BooleanSupplier leftBehind,
             Predicate<TransactionId> done) {
         this.verifier = verifier;
@@ -91,6 +94,7 @@ public final class TransactionIntake implements Observer {
         this.executor = executor;
         this.full = full;
         this.refusals = refusals;
+        this.withheld = withheld;
         this.leftBehind = leftBehind;
         this.done = done;
     }
@@ -152,14 +156,19 @@ public final class TransactionIntake implements Observer {
         for (Transaction transaction : transactions) {
             Verdict<Transaction> verdict = verifier.transaction(transaction);
             if (verdict instanceof Verdict.Accepted<Transaction> accepted) {
-                valid.add(accepted.verified());
+                Optional<Refusal> refusal = withheld.apply(transaction);
+                if (refusal.isPresent()) {
+                    complete(transaction.id(), refusal);
+                } else {
+                    valid.add(accepted.verified());
+                }
             } else if (verdict instanceof Verdict.Rejected<Transaction> rejected) {
                 complete(
                         transaction.id(),
                         Optional.of(new Refusal(rejected.peerFault().name(), rejected.reason())));
             }
         }
-        if (!valid.isEmpty() && !inbox.offer(new Input.Submitted(valid))) {
+        if (!valid.isEmpty() && !inbox.submit(new Input.Submitted(valid))) {
             valid.forEach(verified -> complete(verified.value().id(), Optional.of(OVERLOADED)));
         }
     }

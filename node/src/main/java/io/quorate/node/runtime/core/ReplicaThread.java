@@ -4,24 +4,18 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Message;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The single thread that owns the replica. In a loop it takes inputs and due timers, runs a step of the replica,
- * persists once for the whole batch, and then sends messages.
+ * The single thread that owns the replica. It alternates between a step for consensus inputs and due timers, and
+ * a step for bulk inputs. Each step persists at most once, and then sends its messages. So a vote waits for at most one
+ * bulk step, whose size the {@link Inbox} bounds.
  *
  * <p>An exception from a step is fatal: the thread ends, sends nothing more, and passes the exception to {@code
  * onFatal}.
  */
 public final class ReplicaThread {
-    /**
-     * Maximum number of inputs in one step, counting each transaction. More would delay the messages that
-     * the first inputs cause.
-     */
-    private static final int MAX_BATCH = 512;
 
     private static final long PUBLISH_NANOS = 20_000_000;
     private static final long MAX_WAIT_NANOS = 1_000_000_000;
@@ -68,7 +62,8 @@ public final class ReplicaThread {
             publishPosition();
             publish();
             while (!stopping) {
-                boolean busy = step();
+                boolean busy = consensusStep();
+                busy |= bulkStep();
                 unpublished |= busy;
                 long due = unpublished ? publishedNanos + PUBLISH_NANOS - System.nanoTime() : MAX_WAIT_NANOS;
                 if (due <= 0) {
@@ -83,39 +78,44 @@ public final class ReplicaThread {
         }
     }
 
-    private boolean step() {
+    private boolean consensusStep() {
         // Timers that this step arms belong to the next one.
         long armed = timers.count();
-        Timer timer = timers.poll(armed);
-        Input input = inbox.poll();
-        if (timer == null && input == null) {
+        Timer firstTimer = timers.poll(armed);
+        inbox.beginStep();
+        Input first = inbox.pollConsensus();
+        if (firstTimer == null && first == null) {
             return false;
         }
-        replica.step(now(), inputs -> feed(inputs, input, timer, armed));
-        publishPosition();
+        step(inputs -> {
+            // Process inputs before timers: after a stall, a proposal that has arrived must not be nullified.
+            for (Input input = first; input != null; input = inbox.pollConsensus()) {
+                inputs.accept(input);
+            }
+            for (Timer timer = firstTimer; timer != null; timer = timers.poll(armed)) {
+                inputs.accept(new Input.Fired(timer));
+            }
+        });
         return true;
     }
 
-    private void feed(Consumer<Input> inputs, @Nullable Input firstInput, @Nullable Timer firstTimer, long armed) {
-        // Process inputs before timers: after a stall, a proposal that has arrived must not be nullified.
-        int taken = 0;
-        for (Input input = firstInput; input != null; input = taken < MAX_BATCH ? inbox.poll() : null) {
-            taken += weight(input);
-            inputs.accept(input);
+    private boolean bulkStep() {
+        inbox.beginStep();
+        Input first = inbox.pollBulk();
+        if (first == null) {
+            return false;
         }
-        for (Timer timer = firstTimer; timer != null; timer = timers.poll(armed)) {
-            inputs.accept(new Input.Fired(timer));
-        }
+        step(inputs -> {
+            for (Input input = first; input != null; input = inbox.pollBulk()) {
+                inputs.accept(input);
+            }
+        });
+        return true;
     }
 
-    private static int weight(Input input) {
-        if (input instanceof Input.Received received
-                && received.message() instanceof Message.TransactionsMessage batch) {
-            return Math.max(1, batch.transactions().size());
-        }
-        return input instanceof Input.Submitted submitted
-                ? submitted.transactions().size()
-                : 1;
+    private void step(Consumer<Consumer<Input>> inputs) {
+        replica.step(now(), inputs);
+        publishPosition();
     }
 
     private void publishPosition() {

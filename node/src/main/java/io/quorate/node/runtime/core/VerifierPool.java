@@ -6,13 +6,19 @@ import io.quorate.node.limits.Rate;
 import io.quorate.node.limits.Resource;
 import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.limits.WorkerPool;
+import io.quorate.protocol.ingress.AdmissionMeter;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.MessageFootprint;
+import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -21,13 +27,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
  * Verifies peers' messages on its own threads and puts the valid ones into the inbox.
  *
- * <p>Members have two pools, so that blocks and transactions never delay a vote. Their short messages are verified
+ * <p>Members have three pools, so that transactions delay no block, and neither delays a vote. Their short consensus messages are verified
  * directly on the event loop up to a rate, because that costs less than waking another thread. The public has three
  * pools of its own, so that no member waits for one of its messages. In each {@link WorkerPool} the scopes take turns,
  * weighted by signature checks.
@@ -58,15 +63,17 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private final Inbox inbox;
     private final SeenTransactions pooled = new SeenTransactions(SeenTransactions.CAPACITY);
     private final Function<PeerId, ResourceScope> scopes;
-    private final Predicate<Transaction> unwanted;
+
     private final BooleanSupplier isValidator;
-    private final Rate messages;
+
     private final Rate inlineVotes;
     private final Rate inlineSignatures;
     private final Rate verifyTime;
+    private final Rate admissionTime;
     private final Rate transactionBytes;
     private final Pool consensus;
     private final Pool bulk;
+    private final Pool transactions;
     private final Pool publicMessages;
     private final Pool publicBlocks;
     private final Pool publicTransactions;
@@ -107,7 +114,8 @@ public final class VerifierPool implements Observer, AutoCloseable {
                 return;
             }
             // Any other node may have nobody but the public to learn the chain from. Its threads are the limit.
-            if (isValidator.getAsBoolean()) {
+            // Pending transactions are charged one by one, since their signers may have to pay.
+            if (isValidator.getAsBoolean() && !Ingress.readsState(received.message())) {
                 verifyTime.run(received.scope(), () -> verify(received, bytes));
             } else {
                 verify(received, bytes);
@@ -118,7 +126,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
             Runnable release = () -> inboxBytes.release(bytes);
             boolean queued = false;
             try {
-                queued = this == publicTransactions ? checkTransactions(received, release) : check(received, release);
+                queued = check(received, release);
             } finally {
                 if (!queued) {
                     release.run();
@@ -133,7 +141,6 @@ public final class VerifierPool implements Observer, AutoCloseable {
      * Creates the pools.
      *
      * @param scopes the scope of a peer's connection
-     * @param unwanted whether a public peer's transaction is dropped unverified
      * @param isValidator whether this node is one of the current set
      * @param threads number of threads in each pool for members, and in that for the public's blocks
      */
@@ -141,16 +148,15 @@ public final class VerifierPool implements Observer, AutoCloseable {
             Ingress ingress,
             Inbox inbox,
             Function<PeerId, ResourceScope> scopes,
-            Predicate<Transaction> unwanted,
             BooleanSupplier isValidator,
             int threads,
             LimitTree limits) {
         this.ingress = ingress;
         this.inbox = inbox;
         this.scopes = scopes;
-        this.unwanted = unwanted;
+
         this.isValidator = isValidator;
-        this.messages = limits.rate(Resource.PEER_MESSAGES);
+        this.admissionTime = limits.rate(Resource.ADMISSION_TIME);
         this.inlineVotes = limits.rate(Resource.INLINE_VOTES);
         this.inlineSignatures = limits.rate(Resource.INLINE_SIGNATURES);
         this.verifyTime = limits.rate(Resource.VERIFY_TIME);
@@ -159,21 +165,20 @@ public final class VerifierPool implements Observer, AutoCloseable {
         Capacity bulkQueue = limits.capacity(Resource.BULK_QUEUE);
         this.consensus = new Pool("verifier", threads, consensusQueue, verifyTime::waitNanos);
         this.bulk = new Pool("bulk-verifier", threads, bulkQueue, verifyTime::waitNanos);
+        this.transactions = new Pool("transaction-verifier", threads, bulkQueue, admissionTime::waitNanos);
         this.publicMessages = new Pool("public-verifier", 1, consensusQueue, verifyTime::waitNanos);
         this.publicBlocks = new Pool("public-blocks", threads, bulkQueue, verifyTime::waitNanos);
         this.publicTransactions = new Pool(
                 "public-transactions",
                 1,
                 limits.capacity(Resource.TRANSACTION_QUEUE),
-                scope -> Math.max(verifyTime.waitNanos(scope), transactionBytes.waitNanos(scope)));
+                scope -> Math.max(admissionTime.waitNanos(scope), transactionBytes.waitNanos(scope)));
     }
 
     /** Handles a received message. Never blocks. */
     public void receive(PeerId from, Message message) {
         Received received = new Received(from, scopes.apply(from), ingress.reduce(message));
-        if (!(message instanceof Message.BlockResponse) && !messages.tryCharge(received.scope(), 1)) {
-            dropped.incrementAndGet();
-        } else if (received.scope().isReserved() && verifiesInline(received.scope(), received.message())) {
+        if (received.scope().isReserved() && verifiesInline(received.scope(), received.message())) {
             check(received, () -> {});
         } else {
             enqueue(received);
@@ -189,7 +194,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
                 || message instanceof Message.BlockResponse
                 || message instanceof Message.EvidenceMessage
                 || message instanceof Message.HistoryResponse
-                || ingress.readsState(message)) {
+                || Ingress.readsState(message)) {
             return false;
         }
         if (message.signatureCount() == 0) {
@@ -205,7 +210,8 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private void enqueue(Received received) {
         Message message = received.message();
         if (received.scope().isReserved()) {
-            (lane(message) == Inbox.Lane.CONSENSUS ? consensus : bulk).add(received);
+            Pool pool = lane(message) == Inbox.Lane.CONSENSUS ? consensus : bulk;
+            (message instanceof Message.TransactionsMessage ? transactions : pool).add(received);
         } else if (message instanceof Message.TransactionsMessage some) {
             if (some.transactions().stream().anyMatch(each -> each.size() > MAX_PUBLIC_TRANSACTION_BYTES)) {
                 dropped.incrementAndGet();
@@ -217,20 +223,14 @@ public final class VerifierPool implements Observer, AutoCloseable {
         }
     }
 
-    /** Like {@link #check}, for a public peer's transactions. It pays for those that reach the replica. */
-    private boolean checkTransactions(Received received, Runnable taken) {
-        Message.TransactionsMessage message = (Message.TransactionsMessage) received.message();
-        List<Transaction> useful =
-                message.transactions().stream().filter(unwanted.negate()).toList();
-        long price = useful.stream() // before the replica makes them known
+    /** What a public peer pays for the transactions that it adds to the chain; 0 for any other message. */
+    private long price(Message message) {
+        if (!(message instanceof Message.TransactionsMessage admitted)) {
+            return 0;
+        }
+        return admitted.transactions().stream()
                 .mapToLong(each -> TransactionPrice.of(each) / (pooled.contains(each) ? KNOWN_DISCOUNT : 1))
                 .sum();
-        Message rest = new Message.TransactionsMessage(message.round(), useful);
-        boolean queued = !useful.isEmpty() && check(new Received(received.from(), received.scope(), rest), taken);
-        if (queued) {
-            transactionBytes.charge(received.scope(), price);
-        }
-        return queued;
     }
 
     /**
@@ -242,10 +242,21 @@ public final class VerifierPool implements Observer, AutoCloseable {
         pooled.add(transaction);
     }
 
+    @Override
+    public void finalized(
+            Round round,
+            Block block,
+            List<TransactionResult> results,
+            List<Event> events,
+            Optional<Certificate> certificate) {
+        ingress.finalized(block);
+    }
+
     private static Inbox.Lane lane(Message message) {
         boolean bulk = message instanceof Message.TransactionsMessage
                 || message instanceof Message.HistoryResponse
                 || message instanceof Message.BlockResponse
+                || message instanceof Message.BlockRequest
                 || message instanceof Message.RangeRequest;
         return bulk ? Inbox.Lane.BULK : Inbox.Lane.CONSENSUS;
     }
@@ -259,7 +270,9 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private boolean check(Received sent, Runnable taken) {
         ResourceScope scope = sent.scope();
         Inbox.Lane lane = scope.isReserved() ? lane(sent.message()) : Inbox.Lane.PUBLIC;
-        Optional<Input> input = ingress.receive(sent.from(), sent.message());
+        AdmissionMeter meter =
+                Ingress.readsState(sent.message()) ? new AdmissionTime(admissionTime, scope) : AdmissionMeter.NONE;
+        Optional<Input> input = ingress.receive(sent.from(), sent.message(), meter);
         if (input.isEmpty()) {
             return false;
         }
@@ -271,7 +284,13 @@ public final class VerifierPool implements Observer, AutoCloseable {
         if (received.isRepeated()) {
             repeated.increment();
         }
-        return inbox.offer(scope, lane, received, received.isUrgent(), taken);
+        // The price is taken before the replica makes the transactions known.
+        long price = lane == Inbox.Lane.PUBLIC ? price(received.message()) : 0;
+        boolean queued = inbox.offer(scope, lane, received, received.isUrgent(), taken);
+        if (queued && price > 0) {
+            transactionBytes.charge(scope, price);
+        }
+        return queued;
     }
 
     /**
@@ -304,7 +323,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
 
     @Override
     public void close() {
-        List.of(consensus, bulk, publicMessages, publicBlocks, publicTransactions)
+        List.of(consensus, bulk, transactions, publicMessages, publicBlocks, publicTransactions)
                 .forEach(pool -> pool.workers.close());
     }
 }

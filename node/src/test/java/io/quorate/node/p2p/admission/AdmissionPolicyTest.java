@@ -6,6 +6,8 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.p2p.TestPeer;
 import io.quorate.node.p2p.admission.AdmissionPolicy.Mode;
 import io.quorate.node.p2p.identity.Refusal;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +25,7 @@ class AdmissionPolicyTest {
     private static final PublicKey BOLT_VALIDATOR = TestPeer.key(4).publicKey();
     private static final Optional<PublicKey> NONE = Optional.empty();
     private static final Roster ROSTER =
-            new Roster(Map.of(ACME_NODE, "acme"), Set.of(REVOKED), Map.of(BOLT_VALIDATOR, "bolt"), List.of());
+            new Roster(Map.of(ACME_NODE, "acme"), Set.of(REVOKED), Map.of(BOLT_VALIDATOR, "bolt"), Set.of(), List.of());
 
     private final AdmissionPolicy closed = new AdmissionPolicy(Mode.CLOSED, ROSTER, true);
 
@@ -91,5 +93,20 @@ class AdmissionPolicyTest {
         assertThat(later.decide(UNKNOWN, Optional.of(joined), false).principal())
                 .isInstanceOf(Principal.Member.class);
         assertThat(later.decide(UNKNOWN, Optional.of(BOLT_VALIDATOR), false)).isEqualTo(member("bolt"));
+    }
+
+    @Test
+    void anExpelledMembersConsensusKeyCarriesOnlyConsensusMessages() {
+        Roster roster = new Roster(Map.of(), Set.of(), Map.of(BOLT_VALIDATOR, "bolt"), Set.of("bolt"), List.of());
+        AdmissionPolicy policy = new AdmissionPolicy(AdmissionPolicy.Mode.CLOSED, roster, true);
+
+        AdmissionDecision decision = policy.decide(REVOKED, Optional.of(BOLT_VALIDATOR), false);
+
+        assertThat(decision).isEqualTo(new AdmissionDecision.ConsensusOnly(new Principal.Member("bolt")));
+        assertThat(decision.receives(new Message.VoteRequest(Round.of(1, 1)))).isTrue();
+        assertThat(decision.receives(new Message.TransactionsMessage(Optional.empty(), List.of())))
+                .isFalse();
+        assertThat(decision.receives(new Message.SnapshotMessage(new byte[1]))).isFalse();
+        assertThat(policy.relays(REVOKED, Optional.of(BOLT_VALIDATOR))).isFalse();
     }
 }

@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.TestClocks;
 import io.quorate.node.p2p.TestPeer;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
+import io.quorate.node.transport.Origin;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +41,7 @@ class LookUpTest {
     private final List<PeerRecord> invented = IntStream.range(0, INVENTED)
             .mapToObj(i -> PeerRecord.sign(identity(false), 1, List.of(address(i))))
             .toList();
-    private long nanos;
+    private final TestClocks time = new TestClocks();
 
     private final class Node {
         private final Identity identity;
@@ -51,7 +56,8 @@ class LookUpTest {
             this.listen = new InetSocketAddress(address(number).host(), 30_333);
             this.book = new PeerBook(identity, random);
             OwnRecord own = new OwnRecord(identity, listen, List.of(), false);
-            this.exchange = new PeerExchange(own, book, () -> {}, () -> nanos);
+            this.exchange = new PeerExchange(
+                    own, book, new Rate(Resource.PEER_RECORDS.limit(), time.clocks()), () -> {}, () -> {});
             this.byzantine = number % 5 == 0;
         }
 
@@ -59,15 +65,15 @@ class LookUpTest {
             return identity.validatorKey();
         }
 
-        private PeerExchange.Received receive(Node from, List<PeerRecord> records) {
+        private List<PeerRecord> receive(Node from, List<PeerRecord> records) {
             return receive(from, PeersMessage.of(records));
         }
 
-        private PeerExchange.Received receive(Node from, PeersMessage message) {
+        private List<PeerRecord> receive(Node from, PeersMessage message) {
             PeerExchange.Sender sender = new PeerExchange.Sender(
                     from.identity.nodeKey().peerId(),
                     from.listen.getAddress(),
-                    from.validator().isEmpty());
+                    ResourceScope.publicHost(Origin.of(from.listen)));
             return exchange.receive(sender, message.encode());
         }
 
@@ -77,7 +83,7 @@ class LookUpTest {
                     peers.stream().flatMap(peer -> peer.validator().stream()).collect(Collectors.toSet());
             for (PeersMessage lookup : exchange.lookups(connected)) {
                 Node peer = asked.remove(random.nextInt(asked.size()));
-                List<PeerRecord> answer = peer.receive(this, lookup).answer();
+                List<PeerRecord> answer = peer.receive(this, lookup);
                 receive(peer, peer.byzantine ? invented : answer);
             }
         }
@@ -121,7 +127,7 @@ class LookUpTest {
         while (nodes.stream()
                 .anyMatch(node ->
                         !node.byzantine && !node.book.missing(Set.of(), 1).isEmpty())) {
-            nanos += TimeUnit.SECONDS.toNanos(1);
+            time.pass(Duration.ofSeconds(1));
             nodes.stream().filter(node -> !node.byzantine).forEach(Node::ask);
             seconds++;
             assertThat(seconds).isLessThan(15);

@@ -78,7 +78,7 @@ class MulticastDnsTest {
         Map<PublicKey, String> members =
                 Map.of(TestPeer.key(1).publicKey(), "acme", TestPeer.key(2).publicKey(), "bolt");
         AdmissionPolicy closed = new AdmissionPolicy(
-                AdmissionPolicy.Mode.CLOSED, new Roster(members, Set.of(), Map.of(), List.of()), true);
+                AdmissionPolicy.Mode.CLOSED, new Roster(members, Set.of(), Map.of(), Set.of(), List.of()), true);
         try (TestPeer acme = start(1, chain(6))) {
             acme.network().admit(closed);
             try (TestPeer bolt = start(2, chain(6))) {

@@ -7,6 +7,10 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.limits.Rate;
+import io.quorate.node.limits.Resource;
+import io.quorate.node.limits.ResourceScope;
+import io.quorate.node.limits.TestClocks;
 import io.quorate.node.p2p.TestPeer;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
@@ -16,6 +20,7 @@ import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -23,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -41,10 +45,15 @@ class PeerBookTest {
             .mapToObj(i -> i % 100 == 0 ? validatorRecord(i, 1, inventedHost(i)) : record(i, 1, inventedHost(i)))
             .toList();
 
-    private final AtomicLong nanos = new AtomicLong();
+    private final TestClocks time = new TestClocks();
+    private int scheduled;
     private final PeerBook book = new PeerBook(TestPeer.identity(1), new Random(1));
-    private final PeerExchange peerExchange =
-            new PeerExchange(new OwnRecord(TestPeer.identity(1), LISTEN, List.of(), false), book, () -> {}, nanos::get);
+    private final PeerExchange peerExchange = new PeerExchange(
+            new OwnRecord(TestPeer.identity(1), LISTEN, List.of(), false),
+            book,
+            new Rate(Resource.PEER_RECORDS.limit(), time.clocks()),
+            () -> {},
+            () -> scheduled++);
 
     /** Anybody can invent peers and addresses, so the limit applies to the sender's address range. */
     @Test
@@ -231,17 +240,17 @@ class PeerBookTest {
         Hash target = Sha256.hash(VALIDATOR.publicKey().toBytes());
         byte[] lookup = PeersMessage.lookupOf(target).encode();
 
-        assertThat(peerExchange.receive(sender(4), lookup).answer())
+        assertThat(peerExchange.receive(sender(4), lookup))
                 .hasSize(16)
                 .startsWith(validatorRecord(30, 1, "192.0.2.1"))
                 .doesNotContain(hearsay);
         int answers = 1;
-        while (!peerExchange.receive(sender(4), lookup).answer().isEmpty()) {
+        while (!peerExchange.receive(sender(4), lookup).isEmpty()) {
             answers++;
         }
-        assertThat(answers).isEqualTo(15);
-        nanos.addAndGet(5_000_000_000L);
-        assertThat(peerExchange.receive(sender(4), lookup).answer()).isNotEmpty();
+        assertThat(answers).isBetween(32, 64);
+        time.pass(Duration.ofSeconds(5));
+        assertThat(peerExchange.receive(sender(4), lookup)).isNotEmpty();
     }
 
     @Test
@@ -251,7 +260,7 @@ class PeerBookTest {
             records.add(record(i, 1, inventedHost(i)));
         }
 
-        // The rate limit belongs to the peer id and not to a connection.
+        // The rate limit belongs to the member and not to a connection.
         records.forEach(record -> receive(2, record));
         long changes = book.changes();
         receive(2, records.get(499));
@@ -260,9 +269,41 @@ class PeerBookTest {
         receive(3, records.get(499));
         assertThat(book.changes()).isGreaterThan(changes);
         changes = book.changes();
-        nanos.addAndGet(10_000_000_000L);
+        time.pass(Duration.ofSeconds(10));
         receive(2, records.get(498));
         assertThat(book.changes()).isGreaterThan(changes);
+    }
+
+    @Test
+    void onlyThePeersNewestRecordIsForwardedHoweverOftenItChanges() {
+        for (int version = 1; version <= 127; version++) {
+            receive(2, record(2, version, inventedHost(version)));
+        }
+        receive(3, record(3, 1, "192.0.2.3"));
+        receive(3, record(4, 1, "192.0.2.4"));
+
+        assertThat(scheduled).isEqualTo(1);
+        assertThat(peerExchange.takeForwarded())
+                .containsExactly(record(2, 127, inventedHost(127)), record(3, 1, "192.0.2.3"));
+        assertThat(scheduled).as("nothing is left").isEqualTo(1);
+    }
+
+    @Test
+    void recordsAreForwardedAtHalfOfTheReceiversShare() {
+        for (int i = 2; i < 1_000; i++) {
+            receive(i, record(i, 1, inventedHost(i)));
+        }
+        Rate receiver = new Rate(Resource.PEER_RECORDS.limit(), time.clocks());
+
+        int forwarded = 0;
+        for (int batch = 0; batch < scheduled; batch++) {
+            time.pass(PeerExchange.FORWARD_INTERVAL);
+            int records = peerExchange.takeForwarded().size();
+            assertThat(receiver.charge(ResourceScope.validatorOf("relay"), 2L * records))
+                    .isZero();
+            forwarded += records;
+        }
+        assertThat(forwarded).isEqualTo(PeerExchange.MAX_WAITING);
     }
 
     private void flood() {
@@ -290,7 +331,10 @@ class PeerBookTest {
 
     private static PeerExchange.Sender sender(int number) {
         try {
-            return new PeerExchange.Sender(key(number).peerId(), InetAddress.getByName("10.9.0.1"), true);
+            return new PeerExchange.Sender(
+                    key(number).peerId(),
+                    InetAddress.getByName("10.9.0.1"),
+                    ResourceScope.nodesOf("org-" + number).connection(""));
         } catch (UnknownHostException e) {
             throw new AssertionError(e);
         }

@@ -73,8 +73,8 @@ class PeerEncodingTest {
 
     @Test
     void aRefusalCarriesCodesAndNoText() {
-        assertThat(Refusal.decode(HEX.parseHex("0804" + "103c" + "1809")).reason())
-                .isEqualTo("banned for 60 s: FLOOD");
+        assertThat(Refusal.decode(HEX.parseHex("0804" + "103c" + "1804")).reason())
+                .isEqualTo("banned for 60 s: INVALID_BLOCK");
         for (Refusal.Cause cause : Refusal.Cause.values()) {
             assertThat(Refusal.decode(Refusal.of(cause, "local detail").encode()))
                     .isEqualTo(Refusal.of(cause));

@@ -14,6 +14,7 @@ import io.quorate.node.p2p.identity.NodeKey;
 import io.quorate.node.p2p.wire.PeerWire;
 import io.quorate.node.rpc.LogCapture;
 import io.quorate.node.transport.AddressRange;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
@@ -44,7 +45,8 @@ class PeerFilesTest {
     /** The state of one run of the node. */
     private final class Run implements AutoCloseable {
         private final PeerBook book = new PeerBook(TestPeer.identity(1), new Random(1));
-        private final Reputation reputation = new Reputation(clock, Duration.ofMinutes(1), Duration.ofHours(24));
+        private final Reputation reputation =
+                new Reputation(clock::millis, Duration.ofMinutes(1), Duration.ofHours(24));
         private final PeerFiles files = PeerFiles.open(directory, book, reputation);
 
         @Override
@@ -95,26 +97,17 @@ class PeerFilesTest {
     }
 
     @Test
-    void aBanContinuesAndTheNextOneIsLonger() {
+    void onlyTheOperatorsBansContinue() {
         try (Run first = new Run()) {
-            assertThat(first.reputation.penalize(BOB, PeerFault.INVALID_BLOCK)).contains(Duration.ofMinutes(1));
+            first.reputation.penalize(BOB, PeerFault.INVALID_BLOCK, false);
             first.reputation.ban(CHARLIE, Duration.ofHours(3));
         }
         clock.advance(Duration.ofSeconds(20));
 
         try (Run second = new Run()) {
-            assertThat(second.reputation.banned(BOB)).contains(Duration.ofSeconds(40));
-            assertThat(second.reputation.banned(CHARLIE))
+            assertThat(second.reputation.banned(BOB, false)).isEmpty();
+            assertThat(second.reputation.banned(CHARLIE, false))
                     .contains(Duration.ofHours(3).minusSeconds(20));
-            clock.advance(Duration.ofMinutes(10));
-            assertThat(second.reputation.banned(BOB)).isEmpty();
-        }
-
-        try (Run third = new Run()) {
-            assertThat(third.reputation.banned(BOB))
-                    .as("the ban has ended, but still counts")
-                    .isEmpty();
-            assertThat(third.reputation.penalize(BOB, PeerFault.INVALID_BLOCK)).contains(Duration.ofMinutes(2));
         }
     }
 
@@ -122,12 +115,12 @@ class PeerFilesTest {
     void aBanFromAWrongClockEnds() {
         clock.advance(Duration.ofDays(3_650));
         try (Run first = new Run()) {
-            first.reputation.penalize(BOB, PeerFault.INVALID_BLOCK);
+            first.reputation.ban(BOB, Duration.ofMinutes(1));
         }
         clock.advance(Duration.ofDays(-3_650));
 
         try (Run second = new Run()) {
-            assertThat(second.reputation.banned(BOB)).contains(Duration.ofDays(30));
+            assertThat(second.reputation.banned(BOB, false)).contains(Duration.ofDays(30));
         }
     }
 
@@ -151,7 +144,7 @@ class PeerFilesTest {
     void aDamagedFileIsLoggedOnceAndReplaced() throws IOException {
         try (Run first = new Run()) {
             first.book.learn(record(2), AddressRange.NONE);
-            first.reputation.penalize(BOB, PeerFault.INVALID_BLOCK);
+            first.reputation.ban(BOB, Duration.ofMinutes(1));
         }
         Path file = directory.resolve("peers");
         byte[] whole = Files.readAllBytes(file);
@@ -171,7 +164,7 @@ class PeerFilesTest {
         try (LogCapture log = new LogCapture("quorate.peers")) {
             try (Run run = new Run()) {
                 assertThat(run.book.size()).isZero();
-                assertThat(run.reputation.banned(BOB))
+                assertThat(run.reputation.banned(BOB, false))
                         .as("the bans file is not damaged")
                         .isPresent();
                 run.book.learn(record(3), AddressRange.NONE);
@@ -190,7 +183,7 @@ class PeerFilesTest {
         new ChecksummedFile(directory.resolve("bans"), "bans", 100).write(new byte[] {3, 'a', 'b', 'c'});
         try (LogCapture log = new LogCapture("quorate.peers");
                 Run run = new Run()) {
-            assertThat(run.reputation.kept()).isEmpty();
+            assertThat(run.reputation.operatorBans()).isEmpty();
             assertThat(log.lines()).singleElement().asString().contains("bans is damaged");
         }
     }
@@ -231,12 +224,12 @@ class PeerFilesTest {
             for (int i = 0; i < Reputation.MAX_PEERS + 100; i++) {
                 byte[] seed =
                         Sha256.hash(ByteBuffer.allocate(4).putInt(i).array()).toBytes();
-                run.reputation.penalize(NodeKey.of(seed).peerId(), PeerFault.INVALID_BLOCK);
+                run.reputation.ban(NodeKey.of(seed).peerId(), Duration.ofMinutes(1));
             }
         }
         assertThat(Files.size(directory.resolve("bans"))).isLessThan(400_000);
         try (Run next = new Run()) {
-            assertThat(next.reputation.kept()).hasSize(Reputation.MAX_PEERS);
+            assertThat(next.reputation.operatorBans()).hasSize(Reputation.MAX_PEERS);
         }
     }
 
@@ -244,7 +237,7 @@ class PeerFilesTest {
     void anUnusableDirectoryIsLoggedOnce() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "");
         PeerBook book = new PeerBook(TestPeer.identity(1), new Random(1));
-        Reputation reputation = new Reputation(clock, Duration.ofMinutes(1), Duration.ofHours(24));
+        Reputation reputation = new Reputation(clock::millis, Duration.ofMinutes(1), Duration.ofHours(24));
         try (LogCapture log = new LogCapture("quorate.peers");
                 PeerFiles files = PeerFiles.open(file, book, reputation)) {
             assertThat(log.lines()).isNotEmpty();
@@ -281,7 +274,7 @@ class PeerFilesTest {
             try (TestPeer alice =
                     TestPeer.start(1, config -> TestPeer.config(port).withDirectory(directory))) {
                 alice.awaitConnected(bob);
-                alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a forged block");
+                alice.network().ban(bob.id(), Duration.ofMinutes(10));
                 alice.await(Event.Disconnected.class, event -> true);
             }
             try (TestPeer alice =
@@ -303,11 +296,11 @@ class PeerFilesTest {
     void theBansFileHasFixedBytes() throws IOException {
         String id = HexFormat.of().formatHex(BOB.text().getBytes(StandardCharsets.US_ASCII));
         new ChecksummedFile(directory.resolve("bans"), "bans", 100)
-                .write(HexFormat.of().parseHex("0a44" + "0a34" + id + "10ffffffffffffffff3f" + "1803" + "2001"));
+                .write(HexFormat.of().parseHex("0a40" + "0a34" + id + "10ffffffffffffffff3f"));
         try (Run run = new Run()) {
-            assertThat(run.reputation.kept())
-                    .extracting(ban -> ban.peer() + " " + ban.times() + " " + ban.byOperator())
-                    .containsExactly(BOB + " 3 true");
+            assertThat(run.reputation.operatorBans())
+                    .extracting(Reputation.OperatorBan::peer)
+                    .containsExactly(BOB);
         }
     }
 }

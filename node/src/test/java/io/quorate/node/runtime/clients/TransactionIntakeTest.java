@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.runtime.core.Inbox;
+import io.quorate.node.runtime.core.Inboxes;
 import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
@@ -41,10 +42,19 @@ class TransactionIntakeTest {
     private boolean leftBehind;
     private Optional<Refusal> refusal = Optional.empty();
 
+    private Optional<Refusal> withheld = Optional.empty();
+
     private TransactionIntake intake(Transaction... done) {
         Set<TransactionId> ids = Stream.of(done).map(Transaction::id).collect(Collectors.toSet());
         return new TransactionIntake(
-                verifier, inbox, Runnable::run, any -> full, any -> refusal, () -> leftBehind, ids::contains);
+                verifier,
+                inbox,
+                Runnable::run,
+                any -> full,
+                any -> refusal,
+                any -> withheld,
+                () -> leftBehind,
+                ids::contains);
     }
 
     private static Transaction transaction() {
@@ -90,7 +100,7 @@ class TransactionIntakeTest {
         TransactionIntake transactionIntake = intake();
         CompletableFuture<Optional<Refusal>> answer =
                 transactionIntake.submit(List.of(transaction())).get(0);
-        assertThat(inbox.poll()).isInstanceOf(Input.Submitted.class);
+        assertThat(Inboxes.next(inbox)).isInstanceOf(Input.Submitted.class);
 
         transactionIntake.submitted(transaction().id(), Optional.empty());
 
@@ -110,7 +120,7 @@ class TransactionIntakeTest {
         };
         Verifier failing = new Verifier(CHAIN, SignatureSchemes.ed25519(), SignatureSchemes.ed25519(), broken);
         TransactionIntake transactionIntake = new TransactionIntake(
-                failing, inbox, Runnable::run, any -> full, any -> refusal, () -> false, id -> false);
+                failing, inbox, Runnable::run, any -> full, any -> refusal, any -> withheld, () -> false, id -> false);
         assertThat(transactionIntake.submit(List.of(transaction())).get(0).join())
                 .map(Refusal::code)
                 .hasValue("UNCHECKED");
@@ -126,7 +136,7 @@ class TransactionIntakeTest {
 
         assertThat(answers.get(1).get(1, TimeUnit.MINUTES)).map(Refusal::code).hasValue("INVALID_SIGNATURE");
         assertThat(answers.get(3)).as("final already").isCompletedWithValue(Optional.empty());
-        assertThat(inbox.poll())
+        assertThat(Inboxes.next(inbox))
                 .isInstanceOfSatisfying(
                         Input.Submitted.class,
                         input -> assertThat(input.transactions())
@@ -149,6 +159,14 @@ class TransactionIntakeTest {
         assertThat(intake().submit(List.of(transaction())).get(0).join())
                 .map(Refusal::code)
                 .hasValue("LEFT_BEHIND");
+        assertThat(inbox.isEmpty()).isTrue();
+    }
+
+    @Test
+    void aWithheldTransactionNeverReachesTheReplica() {
+        withheld = Optional.of(new Refusal("UNKNOWN_MODULE", "no such module"));
+
+        assertThat(intake().submit(List.of(transaction())).get(0)).isCompletedWithValue(withheld);
         assertThat(inbox.isEmpty()).isTrue();
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.limits.TestClocks;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
+import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -44,6 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -89,11 +91,10 @@ class VerifierFairnessTest {
             Map.of(Round.of(1, 1), HONEST, Round.of(1, 2), BYZANTINE),
             NOW));
     private final VerifierPool pool = new VerifierPool(
-            new Ingress(Verifier.of(GENESIS, scheme, scheme), key -> false, known),
+            new Ingress(Verifier.of(GENESIS, scheme, scheme), key -> false, known, TransactionCheck.NONE),
             inbox,
             peer -> ResourceScope.validatorOf(peer.equals(HONEST_NODE) ? "honest" : "byzantine")
                     .connection(peer.toString()),
-            transaction -> false,
             () -> true,
             1,
             new LimitTree(new TestClocks().clocks()));
@@ -116,11 +117,19 @@ class VerifierFairnessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"valid transactions, 450", "blocks, 450", "history, 257"})
-    void aheadOfHonestTransactions(String flood, int inProgress) throws Exception {
-        Message honest = new Message.TransactionsMessage(Optional.empty(), transactions(HONEST_SIGNATURES, MARKED));
+    @CsvSource({"blocks, 450", "history, 257"})
+    void aheadOfAnHonestBlock(String flood, int inProgress) throws Exception {
+        Message honest = new Message.BlockResponse(block(transactions(HONEST_SIGNATURES, MARKED)), Optional.empty());
 
         assertThat(checksAhead(flood, honest)).isLessThanOrEqualTo(HONEST_SIGNATURES + inProgress);
+    }
+
+    @Test
+    void aheadOfHonestTransactions() throws Exception {
+        Message honest = new Message.TransactionsMessage(Optional.empty(), transactions(HONEST_SIGNATURES, MARKED));
+
+        assertThat(checksAhead("valid transactions", honest))
+                .isLessThanOrEqualTo(HONEST_SIGNATURES + FLOOD_TRANSACTIONS);
     }
 
     private int checksAhead(String kind, Message honest) throws Exception {
@@ -137,7 +146,7 @@ class VerifierFairnessTest {
         resumed.complete(null);
         var unused = checksAhead.orTimeout(1, TimeUnit.MINUTES);
         while (!checksAhead.isDone()) {
-            if (inbox.poll() == null) {
+            if (Inboxes.next(inbox) == null) {
                 inbox.await(TimeUnit.MILLISECONDS.toNanos(10));
             }
         }

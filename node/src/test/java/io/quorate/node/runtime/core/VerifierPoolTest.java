@@ -16,15 +16,16 @@ import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.limits.Capacity;
 import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Offenders;
 import io.quorate.node.limits.Rate;
 import io.quorate.node.limits.Resource;
 import io.quorate.node.limits.ResourceScope;
-import io.quorate.node.limits.ResourceScope.Level;
 import io.quorate.node.limits.TestClocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;
@@ -81,18 +82,44 @@ class VerifierPoolTest {
     private volatile EpochSets sets = EpochSets.of(new Epoch(1), GENESIS.validators());
     private final TestClocks time = new TestClocks();
     private volatile boolean isValidator;
+
     private final CertifiedSubjects certified = new CertifiedSubjects(() ->
             new ReplicaPosition(sets, Round.of(1, 1), Map.of(Round.of(1, 1), new ValidatorIndex(1)), BlockTime.EPOCH));
     private final Inbox inbox = new Inbox();
     private final LimitTree limits = new LimitTree(time.clocks());
     private final VerifierPool verifierPool = new VerifierPool(
-            new Ingress(Verifier.of(GENESIS, recordingScheme(), recordingScheme()), key -> false, certified),
+            new Ingress(
+                    Verifier.of(GENESIS, recordingScheme(), recordingScheme()), key -> false, certified, new Check()),
             inbox,
             VerifierPoolTest::scope,
-            transaction -> transaction.size() < 500,
             () -> isValidator,
             2,
             limits);
+
+    /** Refuses transactions of 100 bytes. Those of 200 bytes are mallory's, and take seconds to decode. */
+    private final class Check implements TransactionCheck {
+        @Override
+        public Optional<Application.Refusal> refuse(Transaction transaction, BlockTime now) {
+            return Optional.of(new Application.Refusal("EXPIRED", "")).filter(any -> has(transaction, 100));
+        }
+
+        @Override
+        public Application.Share share(Transaction transaction) {
+            return has(transaction, 200) ? new Application.Share("mallory", false) : Application.Share.GUEST;
+        }
+
+        @Override
+        public Optional<Application.Refusal> withhold(Transaction transaction) {
+            if (has(transaction, 200)) {
+                time.compute(Duration.ofSeconds(Runtime.getRuntime().availableProcessors() + 2));
+            }
+            return Optional.empty();
+        }
+
+        private static boolean has(Transaction transaction, int bytes) {
+            return transaction.operations().get(0).length == bytes;
+        }
+    }
 
     private static ResourceScope scope(PeerId peer) {
         return (peer.equals(EVE)
@@ -187,13 +214,21 @@ class VerifierPoolTest {
     }
 
     @Test
-    void aFloodOfCheapMessagesOfThePublicIsDroppedAtItsRate() {
-        verificationGate = new CountDownLatch(1);
-        for (int i = 0; i < 6_000; i++) {
-            verifierPool.receive(EVE, vote(1, i + 1));
+    void aCostlyTransactionIsChargedToItsSignerAndNotToTheRelay() {
+        verifierPool.receive(BOB, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(200))));
+        while (Inboxes.next(inbox) == null) {
+            inbox.await(TimeUnit.MILLISECONDS.toNanos(10));
         }
 
-        assertThat(limits.exceeded()).contains(new LimitTree.Exceeded(Resource.PEER_MESSAGES, Level.PUBLIC, 999));
+        assertThat(limits.offenders().recent()).singleElement().satisfies(offender -> {
+            assertThat(offender.member()).isEqualTo("mallory");
+            assertThat(offender.exceeded()).containsExactly("admission_time");
+        });
+        assertThat(limits.rate(Resource.ADMISSION_TIME).waitNanos(ResourceScope.signer("mallory", true)))
+                .as("the wait of its revocations")
+                .isZero();
+        time.pass(Offenders.WINDOW.plusSeconds(1));
+        assertThat(limits.offenders().recent()).isEmpty();
     }
 
     /** 17 of these transactions are more than half of the burst. */
@@ -203,7 +238,7 @@ class VerifierPoolTest {
         verifierPool.receive(EVE, flood);
         verifierPool.receive(EVE, flood);
         assertThat(verifiedInline(17)).isZero();
-        while (inbox.poll() == null) {
+        while (Inboxes.next(inbox) == null) {
             Thread.onSpinWait();
         }
         while (limits.rate(Resource.TRANSACTION_BYTES).waitNanos(scope(EVE)) == 0) {
@@ -211,7 +246,7 @@ class VerifierPoolTest {
         }
 
         verifierPool.receive(BOB, flood);
-        assertThat(verifiedBy(17)).allMatch(thread -> thread.startsWith("bulk-verifier"));
+        assertThat(verifiedBy(17)).allMatch(thread -> thread.startsWith("transaction-verifier"));
         assertThat(limits.capacity(Resource.TRANSACTION_QUEUE).used())
                 .as("the second message")
                 .isPositive();
@@ -304,6 +339,7 @@ class VerifierPoolTest {
                 Verifier.of(GENESIS, recordingScheme(), recordingScheme()),
                 key -> false,
                 certified,
+                TransactionCheck.NONE,
                 held.open(ResourceScope.NODE, 0)::resize);
 
         for (int i = 0; i < 20; i++) {
@@ -327,7 +363,7 @@ class VerifierPoolTest {
         verificationGate.countDown();
 
         for (long left = 20 - verifierPool.dropped(); left > 0; left--) {
-            while (inbox.poll() == null) {
+            while (Inboxes.next(inbox) == null) {
                 inbox.await(TimeUnit.MILLISECONDS.toNanos(10));
             }
         }
@@ -343,12 +379,12 @@ class VerifierPoolTest {
 
     @Test
     void shortMessagesWithFewSignaturesAreVerifiedInline() throws InterruptedException {
-        Transaction small = transaction(100);
+        Transaction small = transaction(99);
         verifierPool.receive(BOB, new Message.TransactionsMessage(Optional.empty(), List.of(small)));
         verifierPool.receive(BOB, proposal(1, List.of(small)));
         assertThat(verifiedInline(2))
-                .as("the transaction, and the proposal's vote")
-                .isEqualTo(2);
+                .as("the proposal's vote, but never a pending transaction")
+                .isEqualTo(1);
 
         verifierPool.receive(BOB, new Message.TransactionsMessage(Optional.empty(), List.of(longTransaction())));
         verifierPool.receive(CHARLIE, proposal(1, Collections.nCopies(3, small)));
@@ -361,9 +397,9 @@ class VerifierPoolTest {
         for (int i = 0; i < flood; i++) {
             verifierPool.receive(
                     i % 2 == 0 ? BOB : CHARLIE,
-                    new Message.TransactionsMessage(Optional.empty(), List.of(transaction(i))));
+                    new Message.TransactionsMessage(Optional.empty(), List.of(transaction(300 + i))));
         }
-        assertThat(verifiedInline(flood)).isBetween(1, 100);
+        assertThat(verifiedInline(flood)).isZero();
 
         verifierPool.receive(BOB, vote(1, 1));
         assertThat(verifiedInline(1)).as("a vote during the flood").isEqualTo(1);
@@ -504,7 +540,7 @@ class VerifierPoolTest {
             assertThat(verifyingThreads.size() / 8 - taken)
                     .as("verified messages of 1 MiB")
                     .isLessThanOrEqualTo(8);
-            assertThat(inbox.poll()).isNotNull();
+            assertThat(Inboxes.next(inbox)).isNotNull();
         }
         assertThat(verifierPool.dropped()).isZero();
     }
@@ -579,7 +615,7 @@ class VerifierPoolTest {
         }
         verifierPool.receive(BOB, vote(1, 1));
 
-        assertThat(inbox.poll()).isInstanceOf(Input.Received.class);
-        assertThat(inbox.poll()).isInstanceOf(Input.Rejected.class);
+        assertThat(Inboxes.next(inbox)).isInstanceOf(Input.Received.class);
+        assertThat(Inboxes.next(inbox)).isInstanceOf(Input.Rejected.class);
     }
 }

@@ -1,0 +1,72 @@
+package io.quorate.protocol.ingress;
+
+import io.quorate.protocol.ingress.CheckedTransactions.State;
+import io.quorate.protocol.ingress.Input.Content;
+import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks the transactions that a peer delivers, and decides who pays for that (consensus.md, Admission). The peer pays
+ * until a transaction proves to be new and validly signed, and then its signer pays. A member therefore cannot make an
+ * honest relay pay for its costly transactions, and nobody can make a member pay by replaying or forging its
+ * transactions. Thread-safe.
+ */
+final class TransactionAdmission {
+    private final Verifier verifier;
+    private final TransactionCheck check;
+    private final CheckedTransactions checked = new CheckedTransactions();
+
+    TransactionAdmission(Verifier verifier, TransactionCheck check) {
+        this.verifier = verifier;
+        this.check = check;
+    }
+
+    /**
+     * Returns the transactions that may enter the mempool. Only a bad signature or a wrong chain is the peer's fault. The
+     * other refusals depend on the state, in which either node may be behind.
+     */
+    Verdict<Content.NewTransactions> admit(List<Transaction> transactions, BlockTime now, AdmissionMeter meter) {
+        List<Verified<Transaction>> admitted = new ArrayList<>(transactions.size());
+        for (Transaction transaction : transactions) {
+            if (check.refuse(transaction, now).isPresent()) {
+                meter.chargePeer();
+                continue;
+            }
+            Share signer = check.share(transaction);
+            State before = checked.get(transaction.id());
+            // Guests' keys cost nothing, so a guest has no account of its own.
+            boolean signerPays = before == State.NEW && !signer.equals(Share.GUEST);
+            if (signerPays && !meter.hasTimeLeft(signer)) {
+                meter.chargePeer();
+                continue;
+            }
+            Verdict<Transaction> verdict = verifier.transaction(transaction);
+            if (!(verdict instanceof Verdict.Accepted<Transaction> accepted)) {
+                meter.chargePeer();
+                return verdict.map(never -> new Content.NewTransactions(List.of()));
+            }
+            // An admitted transaction stays admissible. Only in a lane does that also depend on the member's balance.
+            boolean admissible = (before == State.ADMITTED && !signer.lane())
+                    || check.withhold(transaction).isEmpty();
+            checked.put(transaction.id(), signer.member(), admissible ? State.ADMITTED : State.WITHHELD);
+            if (admissible) {
+                admitted.add(accepted.verified());
+            }
+            if (signerPays) {
+                meter.chargeSigner(signer);
+            } else {
+                meter.chargePeer();
+            }
+        }
+        return new Verdict.Accepted<>(Verified.trusted(new Content.NewTransactions(admitted)));
+    }
+
+    /** Forgets the transactions of a final block. From now on the state refuses them. */
+    void finalized(Block block) {
+        block.transactions().forEach(transaction -> checked.remove(transaction.id()));
+    }
+}

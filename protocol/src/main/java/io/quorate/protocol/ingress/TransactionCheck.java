@@ -1,0 +1,45 @@
+package io.quorate.protocol.ingress;
+
+import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Transaction;
+import java.util.Optional;
+
+/** The checks of a transaction against the last final state (consensus.md, Admission). Implementations are thread-safe. */
+public interface TransactionCheck {
+    /** Refuses nothing, so that only signatures are checked. */
+    TransactionCheck NONE = new TransactionCheck() {
+        @Override
+        public Optional<Refusal> refuse(Transaction transaction, BlockTime now) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Share share(Transaction transaction) {
+            return Share.GUEST;
+        }
+
+        @Override
+        public Optional<Refusal> withhold(Transaction transaction) {
+            return Optional.empty();
+        }
+    };
+
+    /**
+     * Returns why the transaction is refused whatever its signature, such as its expiry or its sender's lack of a right.
+     * This check is cheap, so it comes before that of the signature.
+     *
+     * @param now this node's clock
+     */
+    Optional<Refusal> refuse(Transaction transaction, BlockTime now);
+
+    /** Returns the share of the transaction's sender. This is cheap, and does not check the signature. */
+    Share share(Transaction transaction);
+
+    /**
+     * Decodes the operations, runs their modules' checks, and returns why the transaction must not be pooled or forwarded.
+     * This may take milliseconds, so it comes last, and never runs on the replica's thread.
+     */
+    Optional<Refusal> withhold(Transaction transaction);
+}

@@ -1,0 +1,173 @@
+package io.quorate.protocol.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.Samples;
+import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.protocol.port.Network;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** network.md, Defence: only requested responses are processed, and neither a rate nor a late response is a fault. */
+class ResponseFilterTest {
+    private static final PeerId BOB = new PeerId("12D3bob");
+    private static final PeerId CHARLIE = new PeerId("12D3charlie");
+    private static final Message SMALL = new Message.VoteRequest(Round.of(1, 1));
+
+    private record Charge(PeerId peer, PeerFault peerFault) {}
+
+    private final List<Charge> charges = new ArrayList<>();
+    private final List<Message> sent = new ArrayList<>();
+    private final ResponseFilter filter = new ResponseFilter(new Recording());
+
+    private final class Recording implements Network {
+        @Override
+        public void send(PeerId peer, Message message) {
+            sent.add(message);
+        }
+
+        @Override
+        public void broadcast(Message message) {
+            sent.add(message);
+        }
+
+        @Override
+        public void penalize(PeerId peer, PeerFault peerFault, String reason) {
+            charges.add(new Charge(peer, peerFault));
+        }
+    }
+
+    private int accepted(PeerId peer, int messages, Message message) {
+        int accepted = 0;
+        for (int i = 0; i < messages; i++) {
+            accepted += filter.admit(peer, message) ? 1 : 0;
+        }
+        return accepted;
+    }
+
+    private static Message.BlockResponse block(long height) {
+        Samples samples = new Samples(height);
+        return new Message.BlockResponse(
+                samples.block(new Height(height), samples.blockId(), samples.transactions(3)), Optional.empty());
+    }
+
+    /** How many of the blocks of these heights are accepted, each once. */
+    private int acceptedBlocks(PeerId peer, int from, int to) {
+        int accepted = 0;
+        for (int height = from; height <= to; height++) {
+            accepted += accepted(peer, 1, block(height));
+        }
+        return accepted;
+    }
+
+    @Test
+    void requestedBlocksAreAcceptedHoweverLateTheyCome() {
+        filter.send(BOB, new Message.BlockRequest(block(70).block().id()));
+        filter.send(BOB, new Message.RangeRequest(new Height(1), 64));
+        // The same range is requested from a second peer; the first may still answer.
+        filter.send(CHARLIE, new Message.RangeRequest(new Height(1), 64));
+
+        assertThat(acceptedBlocks(CHARLIE, 1, 64)).isEqualTo(64);
+        assertThat(acceptedBlocks(BOB, 1, 64)).isEqualTo(64);
+        assertThat(accepted(BOB, 1, block(70))).isEqualTo(1);
+        assertThat(charges).isEmpty();
+        assertThat(sent).hasSize(3);
+
+        assertThat(filter.admit(BOB, block(1))).isFalse();
+        assertThat(charges).isEmpty();
+    }
+
+    /** Otherwise a peer that claims to be ahead could keep the verifiers busy with made-up blocks. */
+    @Test
+    void blocksThatAnswerNoRecentRequestAreNotVerified() {
+        filter.send(BOB, new Message.RangeRequest(new Height(1), 64));
+        assertThat(acceptedBlocks(BOB, 65, 100)).isZero();
+        assertThat(acceptedBlocks(BOB, 0, 0)).isZero();
+        assertThat(accepted(BOB, 10, block(1))).isEqualTo(1);
+        assertThat(charges).as("they may answer an older request").isEmpty();
+    }
+
+    @Test
+    void aPeerMaySendNoMoreBytesThanARangeHas() {
+        Samples samples = new Samples(1);
+        Message.BlockResponse[] large = new Message.BlockResponse[64];
+        for (int height = 0; height < large.length; height++) {
+            List<Transaction> transactions = samples.transactions(400);
+            large[height] = new Message.BlockResponse(
+                    samples.block(new Height(height), samples.blockId(), transactions), Optional.empty());
+        }
+        filter.send(BOB, new Message.RangeRequest(Height.ZERO, 64));
+        long bytes = 0;
+        for (Message.BlockResponse response : large) {
+            int size = response.block().header().bodySize();
+            assertThat(filter.admit(BOB, response)).isEqualTo(bytes < Message.RangeRequest.MAX_BYTES);
+            bytes += size;
+        }
+        assertThat(bytes).isGreaterThan(2 * Message.RangeRequest.MAX_BYTES);
+    }
+
+    private static Message vote(Round round, int validator) {
+        return new Message.VoteMessage(
+                new Vote(Subject.nullify(round), new ValidatorIndex(validator), Signature.of(new byte[64])));
+    }
+
+    private int acceptedVotes(PeerId peer, int times, Round round) {
+        int accepted = 0;
+        for (int i = 0; i < times; i++) {
+            accepted += accepted(peer, 1, vote(round, i % 100));
+        }
+        return accepted;
+    }
+
+    @Test
+    void untrustedPeersThatComeAndGoDoNotMakeALateAnswerUnrequested() {
+        filter.send(BOB, new Message.RangeRequest(new Height(1), 8));
+        for (int i = 0; i < 2_000; i++) {
+            filter.admit(new PeerId("peer" + i), SMALL);
+        }
+
+        assertThat(acceptedBlocks(BOB, 1, 8)).isEqualTo(8);
+        assertThat(charges).isEmpty();
+    }
+
+    @Test
+    void eachSnapshotRequestAdmitsOneReply() {
+        Message request = new Message.SnapshotMessage(
+                SnapshotContent.encode(new SnapshotContent.Request(Height.ZERO, new byte[1], new byte[2])));
+        Message reply = new Message.SnapshotMessage(SnapshotContent.encode(new SnapshotContent.None(Height.ZERO)));
+        filter.send(BOB, request);
+
+        assertThat(accepted(CHARLIE, 2, request)).isEqualTo(2);
+        assertThat(accepted(BOB, 2, reply)).isEqualTo(1);
+        assertThat(charges).isEmpty();
+    }
+
+    @Test
+    void aFloodOfUnrequestedBlocksIsDroppedAndIsNoFault() {
+        assertThat(accepted(BOB, 100_000, block(1))).isZero();
+        assertThat(accepted(BOB, 100_000, SMALL)).isEqualTo(100_000);
+        assertThat(charges).isEmpty();
+    }
+
+    @Test
+    void theRequestsToTheLeastRecentlyUsedPeerAreForgotten() {
+        filter.send(BOB, new Message.RangeRequest(new Height(1), 8));
+        for (int i = 0; i < 2_000; i++) {
+            filter.send(new PeerId("peer" + i), new Message.RangeRequest(new Height(1), 8));
+        }
+
+        assertThat(acceptedBlocks(BOB, 1, 8)).isZero();
+    }
+}

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** compatibility.md, Fixtures: this build reads what each release wrote. The script {@code record} says what that is. */
 @ParameterizedClass
-@ValueSource(strings = "0.1.0")
+@ValueSource(strings = "0.2.0-SNAPSHOT")
 class CompatibilityTest {
     private static final String CHAIN = " --chain DIR/genesis.json";
 

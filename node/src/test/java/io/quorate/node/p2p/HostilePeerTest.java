@@ -518,7 +518,7 @@ class HostilePeerTest {
     @Test
     void aPeerOfAnotherProtocolIsRefusedWithOneLineAndNoPenalty() throws IOException {
         String rest = TestPeer.CHAIN.hash().toHex() + "0000000000000001" + "767d" + "0171" + "016e" + "00000000";
-        List<String> hellos = List.of("00000001" + rest, "00000005" + rest, "0802" + "ff");
+        List<String> hellos = List.of("00000001" + rest, "00000005" + rest, "0801" + "ff");
         try (TestPeer alice = TestPeer.start(1)) {
             for (int i = 0; i < hellos.size(); i++) {
                 try (RawPeer other = new RawPeer(9, alice.socket())) {
@@ -528,8 +528,8 @@ class HostilePeerTest {
                 assertThat(alice.awaitNth(i + 1, Event.Refused.class, event -> true)
                                 .reason())
                         .isEqualTo("incompatible protocol versions. The peer uses "
-                                + (i < 2 ? "an unknown handshake format" : "version 2")
-                                + ", this node version 1: run the same release of quorate on both");
+                                + (i < 2 ? "an unknown handshake format" : "version 1")
+                                + ", this node version 2: run the same release of quorate on both");
             }
             assertThat(alice.faults()).isEmpty();
         }

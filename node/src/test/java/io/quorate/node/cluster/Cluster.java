@@ -1,0 +1,410 @@
+package io.quorate.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import io.quorate.api.json.Json;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.proto.GovernanceProto.Action;
+import io.quorate.chain.proto.GovernanceProto.Admit;
+import io.quorate.chain.proto.GovernanceProto.Expel;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.Proposal;
+import io.quorate.chain.proto.GovernanceProto.Status;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.crypto.keystore.KeyEntry;
+import io.quorate.crypto.keystore.Keystore;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.Settings;
+import io.quorate.node.config.TestFounders;
+import io.quorate.node.health.PeerSummary;
+import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.TransactionResult;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * The nodes of a chain of members in this process, with real sockets and stores. The chain is a development chain, so
+ * its keystores are not encrypted and RPC needs no token. Blocks and epochs are short. Not thread-safe.
+ *
+ * <pre>
+ * try (Cluster cluster = Cluster.in(directory).validators("alice", "bob", "carol", "dave").start()) {
+ *     cluster.restart("bob");
+ *     cluster.succeed(cluster.node("bob").write("key", "value"));
+ * }
+ * </pre>
+ *
+ * <p>Every method that waits throws an {@link AssertionError} with the state of all nodes if a node stops by itself, or
+ * after a time that only a halted chain needs.
+ */
+public final class Cluster implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    /** How often a condition is checked while no block becomes final. */
+    private static final long POLL_MILLIS = 25;
+
+    private static final Duration REQUEST_LIFETIME = Duration.ofHours(1);
+
+    private final Path directory;
+    private final Genesis genesis;
+    private final Map<String, String> commonSettings;
+    private final Map<String, MemberKeys> members = new HashMap<>();
+    private final Map<String, Map<String, String>> ownSettings = new HashMap<>();
+    private final Map<String, ClusterNode> running = new LinkedHashMap<>();
+    private final Semaphore events = new Semaphore(0);
+    private long proposals;
+
+    /** Describes a cluster before it starts. */
+    public static final class Builder {
+        private static final long STAKE = 100;
+
+        private final Path directory;
+        private final Map<MemberKeys, Long> founders = new LinkedHashMap<>();
+        private final List<String> started = new ArrayList<>();
+        private final Map<String, String> settings = new HashMap<>();
+        private Consumer<ObjectNode> genesis = json -> json.put("name", "cluster")
+                .put("development", true)
+                .put("delta", "500ms")
+                .put("blockInterval", "200ms")
+                .put("epochDuration", "2s");
+
+        private Builder(Path directory) {
+            this.directory = directory;
+        }
+
+        /** Adds founders with a stake of 100 each, whose nodes start with the cluster. */
+        public Builder validators(String... names) {
+            for (String name : names) {
+                absentValidator(MemberKeys.of(name), STAKE);
+                started.add(name);
+            }
+            return this;
+        }
+
+        /** Adds a founder whose node does not start with the cluster. The test starts it later, or uses its keys. */
+        public Builder absentValidator(MemberKeys keys, long stake) {
+            founders.put(keys, stake);
+            return this;
+        }
+
+        /** Changes the genesis file, for example with {@code json -> json.put("epochDuration", "1h")}. */
+        public Builder genesis(Consumer<ObjectNode> change) {
+            genesis = genesis.andThen(change);
+            return this;
+        }
+
+        /** Gives all nodes a setting. Its name is that of the option, without the leading dashes. */
+        public Builder setting(String name, String value) {
+            settings.put(name, value);
+            return this;
+        }
+
+        /** Starts the nodes, and returns when they are connected to each other and have finalized a block. */
+        public Cluster start() throws IOException, InterruptedException {
+            Cluster cluster = new Cluster(this);
+            try {
+                started.forEach(name -> cluster.start(name, Map.of()));
+                cluster.awaitConnected();
+                cluster.awaitBlocks(1);
+                return cluster;
+            } catch (RuntimeException | AssertionError | InterruptedException e) {
+                cluster.close();
+                throw e;
+            }
+        }
+
+        private byte[] genesisFile() {
+            List<MemberKeys> all = List.copyOf(founders.keySet());
+            ObjectNode json = (ObjectNode) Json.read(
+                    TestFounders.genesis(all.stream().map(MemberKeys::file).toArray(MemberFile[]::new)));
+            for (int i = 0; i < all.size(); i++) {
+                ((ObjectNode) json.get("validators").get(i)).put("stake", founders.get(all.get(i)));
+            }
+            genesis.accept(json);
+            return json.toString().getBytes(StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Begins to describe a cluster that keeps all its files in this directory. */
+    public static Builder in(Path directory) {
+        return new Builder(directory);
+    }
+
+    private Cluster(Builder builder) throws IOException {
+        this.directory = Files.createDirectories(builder.directory);
+        this.commonSettings = Map.copyOf(builder.settings);
+        this.genesis = GenesisFile.read(Files.write(genesisFile(), builder.genesisFile()));
+        builder.founders.keySet().forEach(this::storeKeys);
+    }
+
+    private void storeKeys(MemberKeys keys) {
+        members.put(keys.name(), keys);
+        Keystore.open(directory.resolve("owners")).store(keys.name(), keys.owner(), Optional.empty());
+        Keystore keystore = Keystore.open(NodeKeys.directory(basePath(keys.name())));
+        for (KeyEntry key :
+                List.of(keys.operator(), keys.consensus(), keys.nodes().get(0))) {
+            keystore.store(key.purpose().id(), key, Optional.empty());
+        }
+    }
+
+    // ---- files and keys
+
+    public Genesis genesis() {
+        return genesis;
+    }
+
+    public Path genesisFile() {
+        return directory.resolve("genesis.json");
+    }
+
+    /** The base path of a member's node, which holds its keystore. */
+    public Path basePath(String member) {
+        return directory.resolve("nodes").resolve(member);
+    }
+
+    /** The file for the option {@code --owner-key}. */
+    public Path ownerKeyFile(String member) {
+        return directory.resolve("owners").resolve(member + ".json");
+    }
+
+    /** The keys with which a member founded the chain or was admitted. */
+    public MemberKeys keys(String member) {
+        return Optional.ofNullable(members.get(member))
+                .orElseThrow(() -> new IllegalArgumentException(member + " is not a member of this cluster"));
+    }
+
+    // ---- nodes
+
+    /** The running nodes, in the order in which they started. */
+    public List<ClusterNode> nodes() {
+        return List.copyOf(running.values());
+    }
+
+    /** The running node of a member. */
+    public ClusterNode node(String member) {
+        return Optional.ofNullable(running.get(member))
+                .orElseThrow(() -> new IllegalStateException("the node of " + member + " is not running"));
+    }
+
+    /**
+     * Starts a member's node on free ports, with all running nodes as its bootnodes. Does not wait for connections.
+     *
+     * @param settings override those of the cluster; with {@code validator} set to {@code false} the node does not vote
+     */
+    public ClusterNode start(String member, Map<String, String> settings) {
+        if (running.containsKey(member)) {
+            throw new IllegalStateException("the node of " + member + " is already running");
+        }
+        Map<String, String> all = new HashMap<>(Map.of(
+                "chain", genesisFile().toString(),
+                "base-path", basePath(member).toString(),
+                "name", member,
+                "validator", "true",
+                "listen-addr", "127.0.0.1",
+                "port", "0",
+                "rpc-port", "0",
+                "memory", "512MB"));
+        if (!running.isEmpty()) {
+            all.put(
+                    "bootnodes",
+                    nodes().stream().map(node -> node.address().toString()).collect(Collectors.joining(",")));
+        }
+        all.putAll(commonSettings);
+        all.putAll(settings);
+        ClusterNode started =
+                new ClusterNode(keys(member), NodeConfig.of(Settings.of(Optional.empty(), Map.of(), all), Map.of()));
+        started.node().onFinal(() -> true, events::release);
+        ownSettings.put(member, Map.copyOf(settings));
+        running.put(member, started);
+        return started;
+    }
+
+    /** Stops a member's node cleanly, and keeps its files. */
+    public void stop(String member) {
+        node(member).stop();
+        running.remove(member);
+    }
+
+    /** Stops a member's node, and starts it with the same files and settings on new ports. */
+    public ClusterNode restart(String member) {
+        stop(member);
+        return start(member, ownSettings.get(member));
+    }
+
+    // ---- governance
+
+    /** Admits a member by a proposal. With stake, the member still has to join the validator set. */
+    public void admit(MemberKeys keys, long stake) throws InterruptedException {
+        govern(Action.newBuilder()
+                .setAdmit(Admit.newBuilder().setFile(keys.file()).setStake(stake))
+                .build());
+        storeKeys(keys);
+    }
+
+    /** Expels a member by a proposal. Its validator stays in the set until the epoch ends. */
+    public void expel(String member) throws InterruptedException {
+        govern(Action.newBuilder()
+                .setExpel(Expel.newBuilder().setMember(member))
+                .build());
+    }
+
+    /** Has the owners of the running nodes approve a proposal until it executes, and waits until all nodes have seen that. */
+    public void govern(Action... actions) throws InterruptedException {
+        Proposal proposal = Proposal.newBuilder()
+                .addAllActions(List.of(actions))
+                .setSalt(ByteString.copyFrom(ByteBuffer.allocate(Proposals.SALT_BYTES)
+                        .putLong(proposals++)
+                        .array()))
+                .setExpiry(requestExpiry().millis())
+                .build();
+        for (ClusterNode node : nodes()) {
+            request(node.name(), OwnerAction.newBuilder().setApprove(proposal).build());
+            var state = new Proposals(node.node().blocks().state())
+                    .find(Proposals.id(proposal))
+                    .orElseThrow();
+            if (state.getStatus() != Status.OPEN) {
+                assertThat(state.getStatus()).as("the proposal: %s", state).isEqualTo(Status.EXECUTED);
+                return;
+            }
+        }
+        throw new AssertionError("the members whose nodes run have no quorum for a proposal: " + this);
+    }
+
+    /** Sends a request of a member's owner through its node, and waits until it has succeeded on all nodes. */
+    public void request(String member, OwnerAction... actions) throws InterruptedException {
+        ClusterNode node = node(member);
+        long sequence =
+                new Members(node.node().blocks().state()).require(member).getSequence() + 1;
+        var request = OwnerRequests.of(genesis.chain(), member, sequence, requestExpiry(), List.of(actions));
+        var signed = OwnerRequests.sign(request, keys(member).owner().signer());
+        awaitHeight(succeed(node.submit(OwnerRequests.operation(signed))).height());
+    }
+
+    private static BlockTime requestExpiry() {
+        return new BlockTime(System.currentTimeMillis()).plus(REQUEST_LIFETIME);
+    }
+
+    // ---- waiting
+
+    /** Waits until a submitted transaction is final, and fails unless it has succeeded. */
+    public FinalTransaction succeed(CompletableFuture<FinalTransaction> submitted) throws InterruptedException {
+        await("a transaction is final", submitted::isDone);
+        try {
+            FinalTransaction done = submitted.get();
+            assertThat(done.result()).isInstanceOf(TransactionResult.Ok.class);
+            return done;
+        } catch (ExecutionException e) {
+            throw new AssertionError(e.getCause().getMessage(), e.getCause());
+        }
+    }
+
+    /** Waits until each running node is connected to all others. */
+    public void awaitConnected() throws InterruptedException {
+        await("all nodes are connected", () -> nodes().stream().allMatch(this::isConnectedToAll));
+    }
+
+    private boolean isConnectedToAll(ClusterNode node) {
+        var peers = node.node().peers().stream().map(PeerSummary::id).toList();
+        return nodes().stream()
+                .allMatch(other -> other == node || peers.contains(other.node().peerId()));
+    }
+
+    /** Waits until all running nodes have finalized this height. */
+    public void awaitHeight(Height height) throws InterruptedException {
+        await(
+                "all nodes are at height " + height,
+                () -> nodes().stream().noneMatch(node -> node.head().height().isBefore(height)));
+    }
+
+    /** Waits until all running nodes have finalized this many blocks after the newest one that any of them has now. */
+    public void awaitBlocks(int count) throws InterruptedException {
+        awaitHeight(newest().height().plus(count));
+    }
+
+    /** Waits until all running nodes have finalized a block of a later epoch than any of them has now. */
+    public void awaitNextEpoch() throws InterruptedException {
+        var epoch = newest().epoch();
+        await(
+                "all nodes have left epoch " + epoch,
+                () -> nodes().stream().allMatch(node -> node.head().epoch().isAfter(epoch)));
+    }
+
+    private BlockHeader newest() {
+        return nodes().stream()
+                .map(ClusterNode::head)
+                .max(Comparator.comparing(BlockHeader::height))
+                .orElseThrow(() -> new IllegalStateException("no node is running"));
+    }
+
+    /**
+     * Waits until a condition holds.
+     *
+     * @param what completes the sentence "waited in vain until"
+     */
+    public void await(String what, BooleanSupplier condition) throws InterruptedException {
+        long start = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            for (ClusterNode node : nodes()) {
+                if (node.node().failure().isDone()) {
+                    throw new AssertionError(
+                            node.name() + " stopped by itself",
+                            node.node().failure().join());
+                }
+            }
+            if (System.nanoTime() - start > PATIENCE.toNanos()) {
+                throw new AssertionError("waited in vain until " + what + ": " + this);
+            }
+            if (events.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                events.drainPermits();
+            }
+        }
+    }
+
+    /** Waits until all running nodes have the newest final block, and fails if they differ in it. It commits to all earlier ones. */
+    public void assertSameChain() throws InterruptedException {
+        BlockHeader newest = newest();
+        awaitHeight(newest.height());
+        for (ClusterNode node : nodes()) {
+            assertThat(node.node().blocks().header(newest.height()))
+                    .as("block %s of %s", newest.height(), node.name())
+                    .contains(newest);
+        }
+    }
+
+    @Override
+    public void close() {
+        nodes().forEach(node -> stop(node.name()));
+    }
+
+    @Override
+    public String toString() {
+        return nodes().toString();
+    }
+}

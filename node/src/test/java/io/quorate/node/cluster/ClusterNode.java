@@ -1,0 +1,125 @@
+package io.quorate.node.cluster;
+
+import io.quorate.chain.module.Operation;
+import io.quorate.client.TransactionBuilder;
+import io.quorate.crypto.keystore.Keystore;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.server.RpcServer;
+import io.quorate.node.runtime.Node;
+import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.node.transport.Clocks;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Transaction;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+
+/** One run of a member's node in a {@link Cluster}, with its RPC server. A restart creates a new instance. Thread-safe. */
+public final class ClusterNode {
+    private static final Duration TRANSACTION_LIFETIME = Duration.ofMinutes(10);
+
+    private final MemberKeys keys;
+    private final Node node;
+    private final RpcServer rpc;
+
+    ClusterNode(MemberKeys keys, NodeConfig config) {
+        this.keys = keys;
+        this.node = Node.start(config, () -> NodeKeys.load(config, Map.of()));
+        RpcConfig settings = RpcConfig.at(config.rpc().listen());
+        InstanceKeys instances = new InstanceKeys(
+                Keystore.openLazily(
+                        NodeKeys.directory(config.storage().basePath()).resolve("instances")),
+                Optional.empty(),
+                keys.operator().signer(),
+                Chains.votes(config.genesis()).newest(),
+                settings.calls().instanceKeys());
+        try {
+            this.rpc = RpcServer.start(settings, node, instances, Clocks.system());
+        } catch (IOException e) {
+            node.close();
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The name of the node and of its member. */
+    public String name() {
+        return keys.name();
+    }
+
+    public Node node() {
+        return node;
+    }
+
+    /** The address at which the node accepts peers, with its peer id. */
+    public Multiaddr address() {
+        return Multiaddr.of(InetAddress.getLoopbackAddress(), node.port()).withPeer(node.peerId());
+    }
+
+    /** The URL of the RPC server, which needs no token. */
+    public String rpcUrl() {
+        return "http://127.0.0.1:" + rpc.address().getPort();
+    }
+
+    /** The header of the node's newest final block. */
+    public BlockHeader head() {
+        return node.consensus().head();
+    }
+
+    /** The sum of a metric over all values of its labels; empty if the node exports no sample of it. */
+    public OptionalDouble metric(String name) {
+        return node.scrape()
+                .lines()
+                .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .reduce(Double::sum);
+    }
+
+    /** Writes a value under a key in the member's namespace. Completes like {@link #submit(Transaction)}. */
+    public CompletableFuture<FinalTransaction> write(String key, String value) {
+        return submit(new KvOperation.PutValue(name() + "/" + key, Bytes.ofText(value), Optional.empty()));
+    }
+
+    /** Signs an operation with the member's operator key. Completes like {@link #submit(Transaction)}. */
+    public CompletableFuture<FinalTransaction> submit(Operation operation) {
+        BlockTime expiry = new BlockTime(System.currentTimeMillis()).plus(TRANSACTION_LIFETIME);
+        return submit(new TransactionBuilder(node.genesis().chain(), expiry)
+                .add(operation)
+                .sign(keys.operator().signer()));
+    }
+
+    /**
+     * Submits a transaction once. Completes when it is final on this node, whether it succeeded or failed, and with an
+     * {@link AssertionError} if the node refuses it.
+     */
+    public CompletableFuture<FinalTransaction> submit(Transaction transaction) {
+        return node.submit(transaction)
+                .thenCompose(refusal -> refusal.isEmpty()
+                        ? node.whenFinal(transaction.id())
+                        : CompletableFuture.failedFuture(
+                                new AssertionError(name() + " refused a transaction: " + refusal.get())));
+    }
+
+    void stop() {
+        rpc.close();
+        node.close();
+    }
+
+    @Override
+    public String toString() {
+        return name() + " is at height " + head().height() + " in round "
+                + node.consensus().round() + " with " + node.peers().size() + " peers";
+    }
+}

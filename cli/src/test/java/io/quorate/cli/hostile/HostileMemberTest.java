@@ -1,0 +1,293 @@
+package io.quorate.cli.hostile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.hostile.Attack.Delivery;
+import io.quorate.cli.hostile.Attack.Manner;
+import io.quorate.cli.hostile.Attacker.Role;
+import io.quorate.client.QuorateClient;
+import io.quorate.node.cluster.Cluster;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.MemberKeys;
+import io.quorate.node.config.Chains;
+import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.protocol.types.Transaction;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * One member, with all the keys that it can give itself, attacks four honest validators over their peer ports. It can
+ * neither halt the chain nor fill the disks (threat-model.md).
+ *
+ * <p>The three tests of all kinds are broad, and run each attack only until one honest write through each node is final.
+ * The system property {@code hostile.writes} raises that number, and {@code hostile.kinds} selects kinds by a regular
+ * expression. The other tests sustain attacks that once succeeded.
+ */
+class HostileMemberTest {
+    private static final int WRITES_PER_KIND = Integer.getInteger("hostile.writes", 1);
+    private static final Pattern KINDS = Pattern.compile(System.getProperty("hostile.kinds", ""));
+
+    private static final MemberKeys MALLORY = MemberKeys.of("mallory", 16);
+
+    private static final int BLOCK_BYTES = 256 * 1024;
+    private static final long SMALL_BUDGET = 256 * 1024;
+    private static final long LARGE_BUDGET = 1L << 30;
+
+    /** Owner requests have a balance of their own, which has this size for a small budget (ledger.md, Storage budget). */
+    private static final long GOVERNANCE_BALANCE = 256 * 1024;
+
+    @TempDir
+    Path directory;
+
+    private Cluster cluster;
+    private Attacker attacker;
+    private Attacks attacks;
+    private Judge judge;
+    private final List<Flood> floods = new ArrayList<>();
+
+    @ParameterizedTest
+    @EnumSource(Role.class)
+    void everyKindInTheSchemasHasAnAttack(Role role) {
+        try (Attacker idle =
+                new Attacker(Chains.load("local"), MALLORY, role, QuorateClient.at("http://127.0.0.1:1"))) {
+            assertThat(Attacks.of(idle).byKind().keySet()).containsExactlyInAnyOrderElementsOf(Attacks.kinds());
+        }
+    }
+
+    /** The budget is large, so that the transactions of every kind execute. */
+    @Test
+    @Tag("full")
+    void noKindLetsAMemberWithoutStakeHarmTheChain() throws Exception {
+        start(Role.MEMBER, LARGE_BUDGET);
+
+        attackWithEveryKind(32, Transaction.MAX_BYTES);
+
+        assertThat(storedBytes()).isPositive();
+        cluster.expel(MALLORY.name());
+    }
+
+    /** The budget is small, so that a kind of transaction that does not spend from it shows. */
+    @Test
+    @Tag("full")
+    void noKindLetsAValidatorHarmTheChainOrExceedItsBudget() throws Exception {
+        start(Role.VALIDATOR, SMALL_BUDGET);
+
+        attackWithEveryKind(Long.MAX_VALUE, Long.MAX_VALUE);
+
+        assertThat(storedBytes()).isBetween(1L, withOvershoot(SMALL_BUDGET) + withOvershoot(GOVERNANCE_BALANCE));
+        cluster.expel(MALLORY.name());
+    }
+
+    @Test
+    @Tag("full")
+    void noKindLetsAnExpelledValidatorHarmTheChainOrStoreAnything() throws Exception {
+        start(Role.EXPELLED, LARGE_BUDGET);
+
+        attackWithEveryKind(Long.MAX_VALUE, Long.MAX_VALUE);
+
+        assertThat(storedBytes()).isZero();
+    }
+
+    @Test
+    @Tag("full")
+    void changesOfAMembersPeerRecordsDoNotMakeHonestNodesBanEachOther() throws Exception {
+        start(Role.MEMBER, LARGE_BUDGET);
+
+        changePeerRecords();
+
+        assertDiagnoseNamesTheAttackerDuring(attacks.get("peer.Peers.records", Manner.RELAYED));
+        cluster.expel(MALLORY.name());
+    }
+
+    @Test
+    @Tag("full")
+    void changesOfAnExpelledValidatorsPeerRecordsDoNotMakeHonestNodesBanEachOther() throws Exception {
+        start(Role.EXPELLED, LARGE_BUDGET);
+
+        changePeerRecords();
+    }
+
+    /** Two node keys each send 127 valid changes of their own record to a validator: twice, and to two validators. */
+    private void changePeerRecords() throws Exception {
+        Attack changes = attacks.get("peer.Peers.records", Manner.RELAYED);
+        for (String victim : List.of("alice", "alice", "bob", "bob")) {
+            cluster.awaitConnected();
+            for (int key = 0; key < 2; key++) {
+                floods.add(attacker.flood(changes, cluster.node(victim).address(), 127, Long.MAX_VALUE));
+            }
+            judge.await("all changes are sent", () -> floods.stream().allMatch(Flood::isExhausted));
+            for (Flood flood : floods) {
+                judge.awaitRead(flood, Flood.Sent::allBytes);
+            }
+            assertChainIsUnharmed(2);
+            stopFloods();
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void transactionsThatHonestNodesForwardDoNotMakeThemPenalizeEachOther() throws Exception {
+        start(Role.MEMBER, LARGE_BUDGET);
+
+        Attack oneInEachMessage = attacks.get("wire.Envelope.transactions", Manner.RELAYED);
+        for (String victim : List.of("alice", "alice", "bob", "bob")) {
+            floods.add(attacker.flood(oneInEachMessage, cluster.node(victim).address()));
+        }
+        judge.awaitFirstItemsRead(floods);
+
+        assertChainIsUnharmed(10);
+    }
+
+    @Test
+    @Tag("full")
+    void oneCostlyTransactionThatIsRepeatedDoesNotDelayVotes() throws Exception {
+        start(Role.MEMBER, LARGE_BUDGET);
+
+        Attack repeated = new OperationAttacks(attacker).repeatedOpenings();
+        for (String victim : List.of("alice", "bob")) {
+            floods.add(attacker.flood(repeated, cluster.node(victim).address()));
+        }
+        judge.awaitFirstItemsRead(floods);
+
+        assertChainIsUnharmed(20);
+        judge.assertDiagnoseNamesTheAttacker(cluster.node("alice"));
+    }
+
+    @Test
+    @Tag("full")
+    void transactionsThatFailStoreNoMoreThanTheBudget() throws Exception {
+        start(Role.MEMBER, SMALL_BUDGET);
+
+        Attack puts = new OperationAttacks(attacker).putsIntoTheNamespaceOf("bob");
+        Flood flood = attacker.flood(puts, cluster.node("alice").address(), Long.MAX_VALUE, 16 * SMALL_BUDGET);
+        floods.add(flood);
+        judge.await("all transactions are sent", flood::isExhausted);
+        judge.awaitRead(flood, Flood.Sent::allBytes);
+        // Each round of writes takes at least one block, so there is room for all that was sent.
+        for (int round = 0; round < 16; round++) {
+            judge.assertWritesBecomeFinal();
+        }
+
+        assertThat(storedBytes()).isBetween(SMALL_BUDGET / 2, withOvershoot(SMALL_BUDGET));
+        assertChainIsUnharmed(1);
+    }
+
+    /**
+     * Starts four honest validators, and gives the attacker its role. A hostile validator has a small stake, and an epoch that
+     * outlasts the test, so that neither evidence nor its expulsion takes its key out of the set.
+     */
+    private void start(Role role, long budget) throws Exception {
+        Cluster.Builder builder = Cluster.in(directory)
+                .validators("alice", "bob", "carol", "dave")
+                .setting("snapshot-interval", "10")
+                .genesis(json -> json.put("maxBlockBytes", BLOCK_BYTES))
+                .genesis(json ->
+                        json.putObject("storageBudget").put("bytes", budget).put("period", "24h"));
+        if (role != Role.MEMBER) {
+            builder.absentValidator(MALLORY, 10).genesis(json -> json.put("epochDuration", "1h"));
+        }
+        cluster = builder.start();
+        attacker = new Attacker(
+                cluster.genesis(),
+                MALLORY,
+                role,
+                QuorateClient.at(cluster.node("dave").rpcUrl()));
+        attacks = Attacks.of(attacker);
+        judge = new Judge(cluster, MALLORY.name());
+        if (role == Role.MEMBER) {
+            cluster.admit(MALLORY, 0);
+        }
+        if (role == Role.EXPELLED) {
+            cluster.expel(MALLORY.name());
+        } else {
+            attacker.prepare();
+        }
+    }
+
+    /**
+     * Runs the attacks on one kind after another. Those on a kind run at the same time against three nodes. The fourth has no
+     * connection to the attacker, so the others relay to it.
+     *
+     * @param maxTransactions limits the items of each attack whose transactions blocks may include; likewise {@code maxBytes}
+     */
+    private void attackWithEveryKind(long maxTransactions, long maxBytes) throws Exception {
+        List<ClusterNode> nodes = new ArrayList<>(cluster.nodes());
+        for (Map.Entry<String, List<Attack>> kind : attacks.byKind().entrySet()) {
+            if (!KINDS.matcher(kind.getKey()).find()) {
+                continue;
+            }
+            Collections.rotate(nodes, 1);
+            for (Attack attack : kind.getValue()) {
+                Multiaddr victim = nodes.get(floods.size() % (nodes.size() - 1)).address();
+                floods.add(
+                        attack.delivery() == Delivery.CHAIN
+                                ? attacker.flood(attack, victim, maxTransactions, maxBytes)
+                                : attacker.flood(attack, victim));
+            }
+            try {
+                judge.awaitFirstItemsRead(floods);
+                assertChainIsUnharmed(WRITES_PER_KIND);
+            } catch (AssertionError e) {
+                throw new AssertionError(e.getMessage() + "\nduring " + floods, e);
+            }
+            stopFloods();
+        }
+        assertDiagnoseNamesTheAttackerDuring(attacks.get("wire.Envelope.vote", Manner.REFUSED));
+        cluster.assertSameChain();
+    }
+
+    /** A node reports only the last minute, so the attack goes on while it is asked. */
+    private void assertDiagnoseNamesTheAttackerDuring(Attack attack) throws InterruptedException {
+        ClusterNode victim = cluster.node("carol");
+        floods.add(attacker.flood(attack, victim.address()));
+        judge.assertDiagnoseNamesTheAttacker(victim);
+        stopFloods();
+    }
+
+    private void assertChainIsUnharmed(int writes) throws Exception {
+        for (int round = 0; round < writes; round++) {
+            judge.assertWritesBecomeFinal();
+            judge.assertNoHonestNodeIsPenalized();
+        }
+        judge.assertVotesWaitedForOneBulkStepAtMost();
+    }
+
+    /** The bytes of the attacker's transactions and their results in the final blocks. */
+    private long storedBytes() {
+        return Judge.storedBytes(
+                cluster.node("dave"),
+                Set.of(MALLORY.operator().publicKey(), attacker.instanceKey().publicKey()));
+    }
+
+    /** A balance may be overdrawn by one block. In the minutes of a test it refills by less than a hundredth. */
+    private static long withOvershoot(long balance) {
+        return balance + balance / 100 + BLOCK_BYTES;
+    }
+
+    private void stopFloods() {
+        floods.forEach(Flood::close);
+        floods.clear();
+    }
+
+    @AfterEach
+    void stop() {
+        stopFloods();
+        if (attacker != null) {
+            attacker.close();
+        }
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+}

@@ -75,7 +75,7 @@ final class BlockExecutor {
         }
     }
 
-    /** Executes a transaction and includes it, or changes nothing and returns why not. The first never fills the block. */
+    /** Executes a transaction and includes it, or leaves the state as it is and returns why not. The first always fits. */
     Optional<Exclusion> tryInclude(Transaction transaction) {
         boolean evidence = SubmitEvidence.isAloneIn(transaction);
         ExecutionScope scope = scope(state, transaction);
@@ -87,12 +87,13 @@ final class BlockExecutor {
         if (work > Chain.MAX_BLOCK_WORK - limitedWork) {
             return Optional.of(new Exclusion.BlockFull());
         }
+        // The work of an omitted transaction counts too, so that the limit bounds a leader's time.
+        hasEvidence |= evidence;
+        limitedWork += work;
         Optional<Refusal> unpaid = spending.charge(state, sender, transaction, scope, result);
         if (unpaid.isPresent()) {
             return unpaid.map(Exclusion.OverBudget::new);
         }
-        hasEvidence |= evidence;
-        limitedWork += work;
         close(scope, result instanceof TransactionResult.Ok);
         results.add(result);
         included.add(transaction);

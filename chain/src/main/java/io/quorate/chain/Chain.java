@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.BlockExecutor.Exclusion;
 import io.quorate.chain.governance.Configuration;
+import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.OwnerAuthentication;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.members.Balances;
@@ -361,6 +362,18 @@ public final class Chain implements Application {
                 .findFirst();
         if (usedUp.isEmpty() || !SenderRights.isInLane(sender, transaction)) {
             return usedUp;
+        }
+        Optional<GovernanceProto.SignedOwnerRequest> signed =
+                Governance.signedRequest(transaction.operations().get(0));
+        if (signed.isPresent()) {
+            GovernanceProto.OwnerRequest request =
+                    OwnerRequests.decode(signed.get().getRequest());
+            // The owner pays whatever the outcome. This spares a trial, which for an approval may take all the work of
+            // a transaction.
+            if (!StorageCosts.onlyRevokes(request)
+                    && refuseOwnerRequest(state, time, signed.get()).isEmpty()) {
+                return refuseUsedUp(state, time, Payer.governance(request.getMember()));
+            }
         }
         return modules.of(state).flatMap(router -> {
             Epoch epoch = PastSets.of(state).current();

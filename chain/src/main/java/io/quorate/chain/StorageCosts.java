@@ -70,7 +70,7 @@ final class StorageCosts {
         Optional<OwnerRequest> request = Governance.ownerRequest(operation);
         if (request.isPresent()) {
             String owner = request.get().getMember();
-            if (succeeded && request.get().getActionsList().stream().allMatch(OwnerAction::hasRevokeKey)) {
+            if (succeeded && onlyRevokes(request.get())) {
                 return Optional.empty();
             }
             // An authentic request spends its sequence number even if it fails. Its carrier does not pay, since any
@@ -84,6 +84,11 @@ final class StorageCosts {
         return SubmitEvidence.isAloneIn(transaction) || InstanceKeyRules.isRevocation(operation)
                 ? Optional.empty()
                 : Optional.of(Payer.governance(general.member()));
+    }
+
+    /** Whether a request is free if it succeeds. */
+    static boolean onlyRevokes(OwnerRequest request) {
+        return request.getActionsList().stream().allMatch(OwnerAction::hasRevokeKey);
     }
 
     private static Optional<Long> sequence(ReadableState state, String member) {

@@ -229,6 +229,9 @@ class StorageBudgetTest {
     void anOwnerPaysForItsRequestsWhoeverCarriesThem() {
         useUp("d operator");
 
+        assertThat(admission(chain.transaction(
+                        "d node", signed(chain.request("d", StorageBudgetTest::withdrawUnknown), "d owner"))))
+                .isEmpty();
         assertThat(chain.ask("d", StorageBudgetTest::withdrawUnknown)).isEqualTo("NOT_APPROVED");
         long afterFailure = balance(GOVERNANCE);
         assertThat(chain.send("d node", signed(chain.request("d", StorageBudgetTest::setAddresses), "d owner")))

@@ -101,20 +101,27 @@ public final class Governance {
         };
     }
 
-    /** The owner request in an encoded operation; empty if it holds none that is well formed. It may not be authentic. */
-    public static Optional<GovernanceProto.OwnerRequest> ownerRequest(byte[] operation) {
+    /** The signed request in an encoded operation; empty if it holds none that is well formed. It may not be authentic. */
+    public static Optional<GovernanceProto.SignedOwnerRequest> signedRequest(byte[] operation) {
         if (!Operation.isFor(MODULE, operation)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(Encoding.decodeStrictly(
+            GovernanceProto.SignedOwnerRequest signed = Encoding.decodeStrictly(
                             GovernanceProto.Call.getDefaultInstance(),
-                            Operation.envelope(operation).getCall()))
-                    .filter(GovernanceProto.Call::hasOwnerRequest)
-                    .map(call -> OwnerRequests.decode(call.getOwnerRequest().getRequest()));
+                            Operation.envelope(operation).getCall())
+                    .getOwnerRequest();
+            // This also refuses the empty request that a call of another kind yields.
+            OwnerRequests.decode(signed.getRequest());
+            return Optional.of(signed);
         } catch (IllegalArgumentException | RejectedException e) {
             return Optional.empty();
         }
+    }
+
+    /** The content of {@link #signedRequest}. */
+    public static Optional<GovernanceProto.OwnerRequest> ownerRequest(byte[] operation) {
+        return signedRequest(operation).map(signed -> OwnerRequests.decode(signed.getRequest()));
     }
 
     /** Applies pending parameters and settings, starts an upgrade that is ready, and deletes expired proposals. */

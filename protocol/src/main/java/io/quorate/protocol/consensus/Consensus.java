@@ -104,8 +104,8 @@ public final class Consensus {
         this.voter = new Voter(config, tree);
         EpochRules rules = effects.rules();
         this.proposer = new Proposer(config, tree, application, effects, rules.parameters());
-        this.finalizer = new Finalizer(config, tree, effects);
         this.pacemaker = new Pacemaker(rules.parameters(), effects);
+        this.finalizer = new Finalizer(config, tree, effects, pacemaker.emptyBlocks());
         this.equivocations = new EquivocationDetector(effects);
         this.proposals = new ProposalAssembler(tree, effects, equivocations);
         this.epoch = new EpochState(start, rules, keys.apply(start.set()));
@@ -389,7 +389,7 @@ public final class Consensus {
     public void onForwarded(ValidatorIndex validator, Round round) {
         pacemaker.onForwarded(validator, round);
         if (round.equals(epoch.round()) && epoch.leads(epoch.current())) {
-            makeUrgent();
+            onAwaited();
             progress();
         }
     }
@@ -420,7 +420,8 @@ public final class Consensus {
         } else if (timer instanceof Timer.ViewEnd end && end.round().equals(epoch.round())) {
             epoch.view(epoch.current()).recordTimedOut();
         } else if (timer instanceof Timer.Idle idle && idle.round().equals(epoch.round())) {
-            makeUrgent();
+            pacemaker.onIntervalOver();
+            dirty = true;
         } else if (timer instanceof Timer.Recheck recheck && recheck.round().equals(epoch.round())) {
             pacemaker.onRecheck();
             dirty = true;
@@ -715,12 +716,13 @@ public final class Consensus {
     }
 
     /**
-     * Starts the view's timers, since something is pending. The leader must propose now, even if all has expired since.
+     * Starts the view's timers, since something is pending. The leader must propose now, even if all has expired since,
+     * unless empty blocks come too fast.
      */
     private void startTimers() {
         pacemaker.startTimers(epoch.round(), now);
         if (epoch.leads(epoch.current())) {
-            makeUrgent();
+            onAwaited();
         }
     }
 
@@ -733,8 +735,8 @@ public final class Consensus {
                 .orElse(epoch.finalized());
     }
 
-    private void makeUrgent() {
-        pacemaker.makeUrgent();
+    private void onAwaited() {
+        pacemaker.onAwaited();
         dirty = true;
     }
 

@@ -30,6 +30,7 @@ final class Finalizer {
     private final ConsensusConfig config;
     private final BlockTree tree;
     private final Effects effects;
+    private final EmptyBlockRate emptyBlocks;
     /** Finalizations that are not applied yet, by view. None may be dropped: its view holds it too, so it would not be added again. */
     private final TreeMap<View, Certificate> waiting = new TreeMap<>();
 
@@ -40,10 +41,11 @@ final class Finalizer {
     /** Whether the next step continues this one. */
     private boolean continues;
 
-    Finalizer(ConsensusConfig config, BlockTree tree, Effects effects) {
+    Finalizer(ConsensusConfig config, BlockTree tree, Effects effects, EmptyBlockRate emptyBlocks) {
         this.config = config;
         this.tree = tree;
         this.effects = effects;
+        this.emptyBlocks = emptyBlocks;
     }
 
     /** Called when a step of the replica begins. */
@@ -156,6 +158,8 @@ final class Finalizer {
             Execution execution = valid.execution();
             next = epoch.isLast(block.header()) ? Optional.of(start(block, execution)) : Optional.empty();
             effects.commit(block, execution, ownCertificate(epoch, certificate, block), next);
+            emptyBlocks.finalized(
+                    tree.head().header(), block.header(), epoch.parameters().blockInterval());
             tree.advance(block);
             work += BLOCK_WORK
                     + Math.max(

@@ -18,13 +18,17 @@ final class Pacemaker {
 
     private final LatencyTracker latency;
     private final Effects effects;
+    private final EmptyBlockRate emptyBlocks = new EmptyBlockRate();
     /** For each validator, the latest round for which it forwarded transactions to this replica. */
     private final TreeMap<ValidatorIndex, Round> forwarded = new TreeMap<>();
 
     private Duration blockInterval;
     private TimeoutPolicy policy;
     private TimeoutPolicy.Timeouts timeouts;
-    private boolean urgent;
+    /** Whether this leader knows of pending transactions, so that validators may be waiting for its proposal. */
+    private boolean awaited;
+
+    private boolean intervalOver;
     private boolean timersStarted;
     private boolean recheckArmed;
 
@@ -47,16 +51,19 @@ final class Pacemaker {
         recheckArmed = false;
         effects.arm(new Timer.Leader(round), blockInterval.plus(timeouts.leader()));
         effects.arm(new Timer.ViewEnd(round), blockInterval.plus(timeouts.view()));
-        urgent = leads && forwarded.containsValue(round);
+        intervalOver = false;
+        awaited = leads && forwarded.containsValue(round);
         if (leads) {
             effects.arm(new Timer.Idle(round), blockInterval);
         }
     }
 
-    /** Starts the view's timers now instead of after the block interval, since a transaction is pending. */
+    /** Starts the view's timers now instead of after the block interval, since a transaction is pending. While empty
+     * blocks come too fast the leader may wait, so the timers stay as they are. */
     void startTimers(Round round, BlockTime now) {
-        if (!timersStarted) {
-            timersStarted = true;
+        boolean start = !timersStarted && emptyBlocks.allowsEarlyTimers();
+        timersStarted = true;
+        if (start) {
             latency.startEarly(round.view(), now);
             effects.arm(new Timer.Leader(round), timeouts.leader());
             effects.arm(new Timer.ViewEnd(round), timeouts.view());
@@ -87,18 +94,29 @@ final class Pacemaker {
         return timeouts.view();
     }
 
-    /** Whether the view's timers were started early. */
+    /** Whether {@link #startTimers} was called in this view. */
     boolean areTimersStarted() {
         return timersStarted;
     }
 
     /** Whether the leader should propose even an empty block. */
     boolean isUrgent() {
-        return urgent;
+        return intervalOver || (awaited && emptyBlocks.allowsEarlyBlock());
     }
 
-    void makeUrgent() {
-        urgent = true;
+    /** Called when this leader learns that transactions are pending, here or at another validator. */
+    void onAwaited() {
+        awaited = true;
+    }
+
+    /** Called when this leader has waited for the block interval. */
+    void onIntervalOver() {
+        intervalOver = true;
+    }
+
+    /** The measure of empty blocks, which must be told of each final block. */
+    EmptyBlockRate emptyBlocks() {
+        return emptyBlocks;
     }
 
     /** Schedules another check of a proposal whose block time is ahead of the clock; one timer at a time. */

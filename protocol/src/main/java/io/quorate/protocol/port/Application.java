@@ -36,7 +36,7 @@ public interface Application {
 
     /**
      * Like {@link #execute}, for a leader. The result is that of a valid block with some of the transactions, in their
-     * order; the results name them. The block ends where the work would exceed the limit, but not before its first
+     * order; the results name them. The block ends where the work would exceed the limit, but not before the first
      * transaction. It omits transactions whose execution shows that a used-up balance would have to pay for them.
      */
     default Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {

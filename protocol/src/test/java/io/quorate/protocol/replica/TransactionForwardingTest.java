@@ -381,6 +381,7 @@ class TransactionForwardingTest {
         solo.start();
         // Makes the other validator count as silent, so that its views are skipped at once.
         for (int i = 0; i < 40; i++) {
+            solo.clock = solo.clock.plus(Duration.ofSeconds(1));
             solo.fire(leads(solo, 1) ? Timer.Idle.class : Timer.Leader.class);
         }
         assertThat(leads(solo, 1)).isTrue();

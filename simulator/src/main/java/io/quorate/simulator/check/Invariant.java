@@ -52,6 +52,8 @@ public enum Invariant {
     DECISIONS("a decision counted an invalid vote", true),
     /** Only its owner or a quorum changes a member, and only keys of members write. */
     OWNERSHIP("something of a member was changed without it or a quorum", true),
+    /** A member's transactions are final only while it has not made the nodes store more than its budget. */
+    STORAGE_BUDGET("a member exceeded its storage budget", true),
     /** Each node runs an epoch by the parameters that the chain names for it, and stops at an upgrade that it lacks. */
     EPOCH_RULES("a node does not follow the rules of its epoch", true),
     /** What the honest members approve is executed, and takes effect. */

@@ -24,6 +24,7 @@ final class Agenda {
 
     private final World world;
     private final OwnershipCheck check;
+    private final StorageBudgetCheck budgets;
     private final Owners owners;
     private final Trespassers trespassers;
     private final MotionSteps plans;
@@ -36,6 +37,7 @@ final class Agenda {
     Agenda(World world, Signer outsider) {
         this.world = world;
         this.check = new OwnershipCheck(world);
+        this.budgets = new StorageBudgetCheck(world.genesis());
         this.owners = new Owners(world, check);
         this.trespassers = new Trespassers(world, owners, outsider);
         this.plans = new MotionSteps(world, owners, trespassers);
@@ -102,6 +104,7 @@ final class Agenda {
                                     EpochRules.after(state, world.application(), world.genesis())
                                             .parameters()));
             check.check(commit.block(), state);
+            budgets.check(commit, state);
         }
     }
 

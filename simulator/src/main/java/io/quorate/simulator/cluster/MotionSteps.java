@@ -2,9 +2,12 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
+import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Payer;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto;
@@ -33,6 +36,7 @@ record MotionSteps(World world, Owners owners, Trespassers trespassers) {
     private static final int LARGE_TRANSACTIONS = 4;
     private static final int LARGE_OPERATIONS = 200;
     private static final int LARGE_VALUE_BYTES = 200;
+    private static final int WASTE_BYTES = 8_000;
 
     /**
      * One step.
@@ -73,6 +77,9 @@ record MotionSteps(World world, Owners owners, Trespassers trespassers) {
         }
         if (motion instanceof Motion.RevokeKey revoke) {
             return revoke(revoke.node());
+        }
+        if (motion instanceof Motion.ExhaustBudget exhaust) {
+            return exhaustBudget(exhaust);
         }
         if (motion instanceof Motion.SetParameter set) {
             return setParameter(set);
@@ -211,6 +218,36 @@ record MotionSteps(World world, Owners owners, Trespassers trespassers) {
         for (int i = 0; i < LARGE_TRANSACTIONS; i++) {
             world.clients().submitToAll(writer.operator(), writes);
         }
+    }
+
+    // ---- the storage budget
+
+    private List<Step> exhaustBudget(Motion.ExhaustBudget motion) {
+        Parameters first = world.genesis().parameters();
+        GovernanceProto.Parameters small = GovernanceProto.Parameters.newBuilder()
+                .setStorageBudgetBytes(motion.bytes())
+                .setStorageBudgetPeriodMillis(Math.toIntExact(motion.periodMillis()))
+                .build();
+        MemberKeys member = keys(motion.node());
+        Step usedUp = new Step(
+                "a used-up balance of node " + motion.node(),
+                chain -> Balances.wasUsedUp(chain.state(), Payer.general(member.name())));
+        return List.of(
+                set(small),
+                awaitParameters(Configuration.merge(first, small)),
+                wasting(member, usedUp),
+                // The member's own operator key carries its approval.
+                wasting(member, set(Configuration.message(first))),
+                wasting(member, awaitParameters(first)));
+    }
+
+    /** During a step, a member sends transactions that fail: inside its lane, and outside it. */
+    private Step wasting(MemberKeys member, Step step) {
+        return new Step(step.goal(), chain -> {
+            world.clients().submitToAll(member.operator(), Clients.put("nobody/waste", "x".repeat(WASTE_BYTES)));
+            world.clients().submitToAll(member.operator(), InstanceKeyRules.revoke(member.name("nobody")));
+            return step.attempt().advance(chain);
+        });
     }
 
     // ---- upgrades

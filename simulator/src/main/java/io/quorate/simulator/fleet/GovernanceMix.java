@@ -77,6 +77,8 @@ public final class GovernanceMix {
                 new Motion.RevokeKey(random.pick(staying)),
                 new Motion.Upgrade(random.pick(staying), random.between(100L, 3_000L)),
                 new Motion.CancelUpgrade(),
+                new Motion.ExhaustBudget(
+                        random.pick(staying), random.between(2_000L, 16_000L), random.between(1_000L, 5_000L)),
                 new Motion.SetParameter(parameter, Motion.End.LOWER))) {
             motions.add(random.below(motions.size() + 1), motion);
         }

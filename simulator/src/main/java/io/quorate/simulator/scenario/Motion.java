@@ -23,6 +23,12 @@ public sealed interface Motion {
      */
     record SetParameter(Parameter parameter, End end) implements Motion {}
 
+    /**
+     * The storage budget becomes small, and a member sends more failing transactions than it can pay for. The budget gets
+     * its first value again while the member goes on.
+     */
+    record ExhaustBudget(int node, long bytes, long periodMillis) implements Motion {}
+
     /** An upgrade adds a module. One node gets it only some time after it has stopped for the lack of it. */
     record Upgrade(int lateNode, long lateMillis) implements Motion {}
 

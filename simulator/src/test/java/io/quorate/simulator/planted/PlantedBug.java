@@ -215,6 +215,11 @@ public enum PlantedBug {
                     "java.util.stream.Stream",
                     "findFirst",
                     "nothing")),
+    BALANCES_UNCHECKED(
+            "a used-up balance still pays", advise("chain.members.Balances", "usedUpFor", PlantedAdvice.Nothing.class)),
+    SIZE_NOT_CHARGED(
+            "a transaction spends its overhead, but not its size",
+            leaveOut("chain.StorageCosts", "bytes", "protocol.types.Transaction", "size")),
     MEMPOOL_WITHOUT_LIMIT(
             "a mempool is never full",
             replace(

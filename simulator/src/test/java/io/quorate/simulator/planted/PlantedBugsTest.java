@@ -96,6 +96,8 @@ class PlantedBugsTest {
             PlantedBug.PARENT_UNCHECKED,
             PlantedBug.OWNER_UNCHECKED,
             PlantedBug.JUDGED_BY_LATER_LIMITS,
+            PlantedBug.BALANCES_UNCHECKED,
+            PlantedBug.SIZE_NOT_CHARGED,
             PlantedBug.MEMPOOL_WITHOUT_LIMIT,
             PlantedBug.CHECKPOINT_AHEAD_OF_BLOCKS,
             PlantedBug.LOG_CUT_WITHOUT_CHECKPOINT,
@@ -180,6 +182,23 @@ class PlantedBugsTest {
                         Conditions.healthy(Delays.LAN),
                         List.of(new Fault.Governance(
                                 0, new Motion.SetParameter(Motion.Parameter.MAX_BLOCK_TRANSACTIONS, Motion.End.LOWER))),
+                        new ChainSettings(100, 200, 1_500),
+                        new ClientLoad(false, 2),
+                        10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BALANCES_UNCHECKED", "SIZE_NOT_CHARGED"})
+    void aMemberThatExceedsItsStorageBudgetIsCaught(PlantedBug bug) {
+        assertCaught(
+                bug,
+                Invariant.STORAGE_BUDGET,
+                new Scenario(
+                        1,
+                        Collections.nCopies(4, 100L),
+                        List.of(),
+                        Conditions.healthy(Delays.LAN),
+                        List.of(new Fault.Governance(0, new Motion.ExhaustBudget(1, 10_000, 5_000))),
                         new ChainSettings(100, 200, 1_500),
                         new ClientLoad(false, 2),
                         10));

@@ -23,7 +23,7 @@ import java.util.Optional;
 /** Decides which balance pays for a transaction, and how many bytes. See ledger.md, Storage budget. */
 final class StorageCosts {
     /** What a transaction spends for its entries in the indexes and the replay window, and for its result's framing. */
-    static final int TRANSACTION_OVERHEAD = 256;
+    private static final long TRANSACTION_OVERHEAD = 256;
 
     /** What a balance spends once in a block: a single transaction causes a header, a certificate and the balance's entry. */
     static final int BLOCK_OVERHEAD = 1_024;

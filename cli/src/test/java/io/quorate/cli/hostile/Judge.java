@@ -2,8 +2,8 @@ package io.quorate.cli.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
@@ -17,7 +17,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,10 +101,10 @@ final class Judge {
     void assertNoHonestNodeIsPenalized() throws IOException, InterruptedException, RpcErrorException {
         assertNoHonestNodeIsBanned();
         for (Map.Entry<ClusterNode, QuorateClient> node : clients.entrySet()) {
-            JsonNode health = node.getValue().connection().call("consensus.health", Json.object(), Duration.ZERO);
-            assertThat(health.path("offenders"))
+            Health health = node.getValue().call("consensus.health", Json.object(), Health.class);
+            assertThat(health.offenders())
                     .as("the members that %s blames", node.getKey().name())
-                    .allMatch(offender -> offender.path("member").asText().equals(attacker));
+                    .allMatch(offender -> offender.member().equals(attacker));
         }
     }
 

@@ -35,6 +35,8 @@ final class ReplicaObserver implements Observer {
     /** Certificates of the current step. A kill before the end of the step discards them. */
     private final List<Certificate> stepCertificates = new ArrayList<>();
 
+    private final List<Offence> stepOffences = new ArrayList<>();
+
     ReplicaObserver(World world, SimulatedNode node, Connections connections, ExpectedEvidence expectedEvidence) {
         this.world = world;
         this.node = node;
@@ -42,8 +44,16 @@ final class ReplicaObserver implements Observer {
         this.expectedEvidence = expectedEvidence;
     }
 
-    /** Discards the certificates of the current step. */
+    /** Checks that the new evidence of a step was sent to all peers. It leaves last, after the step's votes. */
+    void checkGossip() {
+        stepOffences.forEach(
+                offence -> world.checker().checkGossiped(node.validator(), offence, connections.peerWithout(offence)));
+        stepOffences.clear();
+    }
+
+    /** Discards the certificates and offences of the current step. */
     void forgetStep() {
+        stepOffences.clear();
         stepCertificates.clear();
     }
 
@@ -126,9 +136,7 @@ final class ReplicaObserver implements Observer {
     public void accused(Evidence evidence) {
         if (node.isHonest()) {
             world.accused(node, evidence);
-            Offence.of(evidence)
-                    .forEach(offence ->
-                            world.checker().checkGossiped(node.validator(), offence, connections.peerWithout(offence)));
+            stepOffences.addAll(Offence.of(evidence));
             world.report(observer -> observer.accused(world.queue().now(), node.number(), evidence));
         }
     }

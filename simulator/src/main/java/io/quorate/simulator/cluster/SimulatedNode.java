@@ -389,6 +389,7 @@ final class SimulatedNode {
         started.start(clock.at(world.queue().now()));
 
         replicaObserver.reportCertificates();
+        replicaObserver.checkGossip();
         if (isHonest()) {
             world.checker().restarted(validator, store.height());
             checkVotesSentAgain(started);
@@ -666,6 +667,7 @@ final class SimulatedNode {
             halt("stops: " + e);
             // The cause may be a certificate that contradicts others, which is the more useful report.
             replicaObserver.reportCertificates();
+            replicaObserver.checkGossip();
             world.checker().stopped(validator, e);
         }
     }
@@ -738,6 +740,7 @@ final class SimulatedNode {
             }
         });
         replicaObserver.reportCertificates();
+        replicaObserver.checkGossip();
         boolean begun = running.epochSets().latest().isAfter(before);
         if (isHonest()) {
             world.checker().stepped(validator);

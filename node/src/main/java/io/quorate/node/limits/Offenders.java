@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Remembers which members have exceeded their share of this node, or committed a fault, in the last minute. No node bans
- * a member by itself, so the operators need these names in order to act (monitor.md, Diagnose). Thread-safe.
+ * a member by itself, so the operators need these names in order to act (network.md, Defence). Thread-safe.
  */
 public final class Offenders {
     /** How long an event is reported. */

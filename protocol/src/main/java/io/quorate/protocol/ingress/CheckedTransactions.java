@@ -2,7 +2,7 @@ package io.quorate.protocol.ingress;
 
 import io.quorate.protocol.types.TransactionId;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +26,7 @@ final class CheckedTransactions {
 
     private record Entry(String member, State state) {}
 
-    private final Map<TransactionId, Entry> entries = new HashMap<>();
+    private final Map<TransactionId, Entry> entries = new LinkedHashMap<>();
     private final Map<String, Set<TransactionId>> byMember = new TreeMap<>();
 
     synchronized State get(TransactionId id) {

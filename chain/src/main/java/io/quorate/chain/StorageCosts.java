@@ -97,7 +97,7 @@ final class StorageCosts {
 
     /** The bytes that an executed transaction spends. */
     static long bytes(Transaction transaction, ExecutionScope scope, TransactionResult result) {
-        long bytes = (long) TRANSACTION_OVERHEAD + transaction.size();
+        long bytes = TRANSACTION_OVERHEAD + transaction.size();
         if (result instanceof TransactionResult.Failed failed) {
             return bytes
                     + failed.module().length()

@@ -1,6 +1,7 @@
 package io.quorate.node.log;
 
 import io.quorate.node.limits.Offenders.Offender;
+import io.quorate.node.memory.BoundedMap;
 import io.quorate.node.p2p.FailedConnection;
 import io.quorate.node.p2p.FaultReport;
 import io.quorate.node.p2p.PeerInfo;
@@ -8,6 +9,8 @@ import io.quorate.protocol.gossip.Reputation.Sanction;
 import io.quorate.protocol.types.PeerId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -21,13 +24,20 @@ import org.slf4j.event.Level;
 public final class PeerLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.peers");
 
+    private static final int MAX_MEMBERS = 1_024;
+
     private final RefusalLog refusals;
     private final LogRateLimit untrustedConnections;
     private final LogRateLimit bans;
     private final LogRateLimit memberFaults;
+    /** Each member has a limit of its own, so that one that keeps reconnecting hides no other's lines. */
+    private final Map<String, LogRateLimit> memberConnections = BoundedMap.fifo(MAX_MEMBERS);
+
+    private final LongSupplier nanoClock;
     private Set<String> throttled = Set.of();
 
     public PeerLog(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.refusals = new RefusalLog(nanoClock);
         this.untrustedConnections = new LogRateLimit("peers connected or disconnected", nanoClock);
         this.bans = new LogRateLimit("peers were banned", nanoClock);
@@ -37,13 +47,13 @@ public final class PeerLog {
     /**
      * A peer is connected.
      *
-     * @param known whether the peer is reserved or a validator; the connections of all those are logged
+     * @param member the member that the peer proved to belong to
      */
-    public void connected(PeerId peer, PeerInfo info, boolean known) {
-        LOG.atLevel(level(known))
+    public void connected(PeerId peer, PeerInfo info, Optional<String> member) {
+        LOG.atLevel(level(peer, info, member))
                 .log(
                         "connected to {} {} ({})",
-                        name(peer, info),
+                        name(peer, info, member),
                         info.address(),
                         info.inbound() ? "it dialled" : "dialled");
     }
@@ -51,18 +61,26 @@ public final class PeerLog {
     /**
      * A peer is disconnected.
      *
-     * @param known whether the peer is reserved or a validator; the connections of all those are logged
+     * @param member the member that the peer proved to belong to
      */
-    public void disconnected(PeerId peer, PeerInfo info, boolean known) {
-        LOG.atLevel(level(known)).log("disconnected from {} {}", name(peer, info), info.address());
+    public void disconnected(PeerId peer, PeerInfo info, Optional<String> member) {
+        LOG.atLevel(level(peer, info, member)).log("disconnected from {} {}", name(peer, info, member), info.address());
     }
 
-    private Level level(boolean known) {
-        return known || untrustedConnections.shouldWarn() ? Level.INFO : Level.DEBUG;
+    private synchronized Level level(PeerId peer, PeerInfo info, Optional<String> member) {
+        LogRateLimit limit = member.or(() -> Optional.of(peer.shortText()).filter(any -> info.reserved()))
+                .map(name -> memberConnections.computeIfAbsent(
+                        name, first -> new LogRateLimit("nodes of " + name + " connected or disconnected", nanoClock)))
+                .orElse(untrustedConnections);
+        return limit.shouldWarn() ? Level.INFO : Level.DEBUG;
     }
 
-    private static String name(PeerId peer, PeerInfo info) {
-        return info.name().isEmpty() ? peer.shortText() : info.name();
+    /** A peer chooses its own name, so the line also has its member's if that differs. */
+    private static String name(PeerId peer, PeerInfo info, Optional<String> member) {
+        String name = info.name().isEmpty() ? peer.shortText() : info.name();
+        return member.filter(proven -> !proven.equals(name))
+                .map(proven -> name + " (a node of " + proven + ")")
+                .orElse(name);
     }
 
     public void refused(FailedConnection connection) {
@@ -102,7 +120,8 @@ public final class PeerLog {
     }
 
     /** Logs how many events were suppressed. Call about once a second. */
-    public void summarize() {
+    public synchronized void summarize() {
+        memberConnections.values().forEach(limit -> limit.suppressed().ifPresent(LOG::warn));
         refusals.suppressed().ifPresent(LOG::warn);
         untrustedConnections.suppressed().ifPresent(LOG::info);
         bans.suppressed().ifPresent(LOG::warn);

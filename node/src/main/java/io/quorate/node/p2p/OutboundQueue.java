@@ -30,6 +30,9 @@ final class OutboundQueue {
     /** What the lanes of votes and of proposals each hold without a lease. */
     static final int FREE_BYTES = 512 << 10;
 
+    /** What each lane of a member's node holds without a lease, unless that node is its validator. */
+    static final int MEMBER_FREE_BYTES = 64 << 10;
+
     /** Result of adding a message. */
     enum Offer {
         /** The message is queued. */
@@ -138,10 +141,7 @@ final class OutboundQueue {
     private boolean tryAdd(QueueLane lane, MessageKind kind, byte[] bytes) {
         long queued = lane.bytes.get();
         ResourceScope peer = scope.get();
-        // A peer that reads gets one message at a time even while others hold all memory.
-        boolean free = lane == bulk
-                ? queued == 0 && bytes.length <= PUBLIC_LANE_BYTES
-                : peer.isValidator() || queued == 0 || queued + bytes.length <= FREE_BYTES;
+        boolean free = isFree(lane, peer, queued, bytes.length);
         Optional<Lease> lease = free ? Optional.empty() : memory.reserve(peer, bytes.length);
         if (!free && lease.isEmpty()) {
             return false;
@@ -156,6 +156,17 @@ final class OutboundQueue {
             dropOldest(lane);
         }
         return true;
+    }
+
+    /** Whether a message needs no lease. What is free is not shared out, so each connection adds to it. */
+    private boolean isFree(QueueLane lane, ResourceScope peer, long queued, int size) {
+        if (peer.isReserved() && !peer.isValidator()) {
+            // A member can open many such connections, and it has a share of its own to lease from.
+            return queued + size <= MEMBER_FREE_BYTES;
+        }
+        // A peer that reads gets one message at a time even while others hold all memory.
+        return (queued == 0 && size <= PUBLIC_LANE_BYTES)
+                || (lane != bulk && (peer.isValidator() || queued + size <= FREE_BYTES));
     }
 
     private boolean dropOldest(QueueLane lane) {

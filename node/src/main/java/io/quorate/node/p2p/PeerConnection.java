@@ -57,6 +57,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** Time for the peer to read a refusal, and to close the connection. */
     private static final Duration CLOSE_DELAY = Duration.ofSeconds(1);
 
+    /** A new connection counts as this many frames, so a member that keeps reconnecting is slowed down and named. */
+    private static final int FRAMES_PER_CONNECTION = 250;
+
     private final Environment environment;
     private final PeerId id;
     private final Channel channel;
@@ -121,6 +124,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         ReadThrottle.admit(channel, this::scope);
+        if (scope.isReserved()) {
+            ReadThrottle.delay(channel, frames.charge(scope, FRAMES_PER_CONNECTION));
+        }
         if (!scope.isReserved() && channel.isActive()) {
             // After a plain close, the kernel would keep megabytes for minutes for a peer that does not read.
             channel.config().setOption(ChannelOption.SO_LINGER, 0);

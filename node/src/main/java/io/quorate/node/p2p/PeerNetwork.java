@@ -252,6 +252,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
         return peerTable.find(peer).map(PeerConnection::principal).orElse(Principal.PUBLIC);
     }
 
+    /** The member of a peer that is connected or has left recently. */
+    public Optional<String> member(PeerId peer) {
+        return peerTable.member(peer);
+    }
+
     private void wakeDialer() {
         Connector started = connector;
         if (started != null) {

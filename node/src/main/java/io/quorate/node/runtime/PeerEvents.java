@@ -18,7 +18,6 @@ import io.quorate.protocol.ingress.ResponseFilter;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Passes the network's events on to the parts of the node, such as messages to the verifiers.
@@ -28,7 +27,7 @@ record PeerEvents(
         ResponseFilter responses,
         VerifierPool verifierPool,
         ValidatorActivity activity,
-        Function<PeerId, Optional<PublicKey>> validators,
+        PeerNetwork network,
         Inbox inbox,
         Published published,
         PeerHeights heights,
@@ -40,7 +39,7 @@ record PeerEvents(
         implements PeerNetwork.Listener {
     @Override
     public void connected(PeerId peer, PeerInfo info) {
-        log.connected(peer, info, isKnown(info));
+        log.connected(peer, info, network.member(peer));
         unreachableBootnodes.endCheck();
         heights.connected(peer);
         inbox.offer(new Input.Connected(peer, info.validator()));
@@ -48,7 +47,7 @@ record PeerEvents(
 
     @Override
     public void disconnected(PeerId peer, PeerInfo info) {
-        log.disconnected(peer, info, isKnown(info));
+        log.disconnected(peer, info, network.member(peer));
         heights.disconnected(peer);
         inbox.offer(new Input.Disconnected(peer));
         verifierPool.forget(peer);
@@ -60,16 +59,11 @@ record PeerEvents(
         inbox.offer(new Input.Disconnected(peer));
     }
 
-    private boolean isKnown(PeerInfo info) {
-        return info.reserved()
-                || info.validator()
-                        .flatMap(published.snapshot().epoch().set()::indexOf)
-                        .isPresent();
-    }
-
     @Override
     public void received(PeerId peer, Message message, int bytes) {
-        validators.apply(peer).ifPresent(key -> activity.received(key, message.signatureCount()));
+        network.validator(peer)
+                .filter(key -> !isRelayedProposal(key, message))
+                .ifPresent(key -> activity.received(key, message.signatureCount()));
         if (!responses.admit(peer, message)) {
             return;
         }
@@ -79,6 +73,18 @@ record PeerEvents(
             heights.received(peer, message);
             verifierPool.receive(peer, message);
         }
+    }
+
+    /** A relay must pass on whatever valid block a leader signs, so that block is no sign of a flood by the relay. */
+    private boolean isRelayedProposal(PublicKey sender, Message message) {
+        return message instanceof Message.ProposalMessage sent
+                && published.position().leaders().containsKey(sent.proposal().round())
+                && !published
+                        .snapshot()
+                        .epoch()
+                        .set()
+                        .indexOf(sender)
+                        .equals(Optional.of(sent.proposal().vote().validator()));
     }
 
     @Override

@@ -298,7 +298,7 @@ final class Wiring {
                         responses,
                         verifierPool,
                         activity,
-                        network::validator,
+                        network,
                         inbox,
                         published,
                         heights,

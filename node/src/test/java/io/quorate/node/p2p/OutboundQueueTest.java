@@ -162,6 +162,20 @@ class OutboundQueueTest {
     }
 
     @Test
+    void aMemberCannotPinOneLargeMessageWithEachOfItsConnections() {
+        long pinned = 0;
+        for (int i = 0; i < 32; i++) {
+            ResourceScope scope = ResourceScope.nodesOf("mallory").connection("" + i);
+            OutboundQueue node = new OutboundQueue(NetworkConfig.Limits.defaults(), budget, () -> scope);
+            node.offer(MessageKind.PROPOSAL, message(MessageKind.PROPOSAL, 2 << 20));
+            node.offer(MessageKind.BLOCK_RESPONSE, message(MessageKind.BLOCK_RESPONSE, 2 << 20));
+            pinned += node.bytes();
+        }
+
+        assertThat(pinned).isPositive().isLessThanOrEqualTo(16 << 20);
+    }
+
+    @Test
     void theVotesAndProposalsForAllUntrustedPeersShareOneBudget() {
         Capacity shared = new Capacity(Resource.SEND_QUEUE.limit());
         byte[] proposal = message(MessageKind.PROPOSAL, 500_000);

@@ -635,8 +635,10 @@ public final class Consensus {
             record(certified.certificate());
         } else if (subject.kind() == VoteKind.NOTARIZE
                 && !subject.view().isBefore(epoch.current())
+                && !subject.view().isAfter(epoch.current().next())
                 && !tree.holds(subject.block())) {
-            // consensus.md, Fetch: a notarize vote for a block that is not held starts its fetch at once
+            // consensus.md, Fetch: a notarize vote for a block that is not held starts its fetch at once. One
+            // validator could otherwise have blocks downloaded for the whole window, so later views do not count.
             effects.requestBlock(subject.block(), Optional.of(vote.validator()));
         }
         return true;

@@ -22,7 +22,7 @@ final class ProposalFilter {
      */
     static final int BODIES_PER_ROUND = 2;
 
-    /** While this many slots are in use, no body beyond the window is verified. */
+    /** While this many slots are in use, no body beyond the next view is verified. */
     private static final int MAX_SLOTS = 1_024;
 
     enum Decision {
@@ -59,7 +59,12 @@ final class ProposalFilter {
         while (!bodies.isEmpty() && isBelowWindow(bodies.firstKey().round())) {
             bodies.pollFirstEntry();
         }
-        boolean usable = leader.isPresent() || (movesWindow(message) && bodies.size() < MAX_SLOTS);
+        // A leader could sign bodies for all its views of the window at once, and honest proposals would wait behind
+        // them.
+        Round current = replica.round();
+        boolean due = leader.isPresent()
+                && !slot.round().view().isAfter(current.view().next());
+        boolean usable = due || (movesWindow(message) && bodies.size() < MAX_SLOTS);
         return usable && bodies.getOrDefault(slot, 0) < BODIES_PER_ROUND ? Decision.VERIFY_ALL : Decision.SKIP_BODY;
     }
 

@@ -400,7 +400,15 @@ public final class Replica implements Ingress.Knowledge {
             return;
         }
         if (consensus.onProposal(proposal)) {
-            forward(from, vote, new Message.ProposalMessage(proposal.value().proposal(), Optional.empty()));
+            // network.md, Gossip: no link budget covers proposals, so a leader gets only one valid body relayed in a
+            // view
+            boolean usable = proposal.value().block().isGood() && consensus.holds(block.id());
+            forward(
+                    from,
+                    vote,
+                    usable
+                            ? new Message.ProposalMessage(proposal.value().proposal(), Optional.empty())
+                            : new Message.VoteMessage(vote));
         }
         if (fetcher.expects(block.id())) {
             // The proposal contains a requested block, so use it even if the proposal itself was refused.

@@ -13,6 +13,7 @@ import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -59,6 +60,16 @@ class CheapChecksTest {
     }
 
     @Test
+    void aBodyOfALaterViewOfTheWindowIsNeitherVerifiedNorFetched() {
+        long view = chain.leader(10) == solo.self ? 11 : 10;
+        solo.from(other, proposal(chain.leader(view), view, block(0), Optional.empty()));
+
+        assertThat(solo.transactionScheme.checks).isZero();
+        assertThat(solo.sent(Message.BlockRequest.class)).isEmpty();
+        assertThat(solo.faults).isEmpty();
+    }
+
+    @Test
     void aBodyBelowTheWindowIsNotVerified() {
         solo.certify(Solo.nullifies(500), 0, 1, 2, 3, 4);
         solo.from(other, proposal(other, 8, block(0), nullification(7)));
@@ -95,6 +106,27 @@ class CheapChecksTest {
         assertThat(solo.replica().snapshot().evidence())
                 .extracting(Evidence::misbehaviour)
                 .containsExactly(Misbehaviour.EQUIVOCATION);
+    }
+
+    @Test
+    void onlyTheVoteOfAnOversizedOrSecondProposalIsRelayed() {
+        solo.status(other, Solo.round(1), 0, Round.GENESIS);
+        Block oversized = TestChain.holding(chain.block(chain.root, 1, 2_000), body, 5_001);
+
+        solo.propose(oversized, 1, 0).propose(block(0), 1, 0);
+
+        assertThat(solo.sent(Message.ProposalMessage.class)).isEmpty();
+        assertThat(solo.sent(Message.VoteMessage.class))
+                .contains(new Message.VoteMessage(chain.vote(leader, Solo.notarizes(1, 0, oversized))));
+    }
+
+    @Test
+    void theFirstValidProposalIsRelayedToAPeerThatLacksItsLeader() {
+        solo.status(other, Solo.round(1), 0, Round.GENESIS);
+
+        solo.propose(block(0), 1, 0);
+
+        assertThat(solo.sent(Message.ProposalMessage.class)).isNotEmpty();
     }
 
     @Test

@@ -100,6 +100,11 @@ final class BlockExecutor {
         return Optional.empty();
     }
 
+    /** The work so far that counts against the block's limit. */
+    long limitedWork() {
+        return limitedWork;
+    }
+
     /** The scope in which a transaction executes on a state. */
     static ExecutionScope scope(ReadableState state, Transaction transaction) {
         // The size of the validator set bounds the work of evidence, and no fault may be too large to slash.

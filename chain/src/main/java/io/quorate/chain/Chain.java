@@ -274,25 +274,40 @@ public final class Chain implements Application {
                     new Refusal(ALREADY_KNOWN, "transaction " + replayed.get() + " has executed before"));
         }
         BlockExecutor block = new BlockExecutor(parent, modules, context, spending(parent, context.time()));
+        if (proposing) {
+            fill(block, parent, transactions);
+            return block.finish(rules.genesis());
+        }
         for (Transaction transaction : transactions) {
             Optional<Exclusion> exclusion = block.tryInclude(transaction);
-            if (exclusion.isEmpty()) {
-                continue;
-            }
-            if (exclusion.get() instanceof Exclusion.OverBudget unpaid) {
-                if (!proposing) {
-                    return new Outcome.Invalid(unpaid.refusal());
-                }
-            } else {
-                return proposing
-                        ? block.finish(rules.genesis())
-                        : new Outcome.Invalid(new Refusal(
-                                BLOCK_WORK_EXCEEDED,
-                                transaction + " takes the block over its limit of " + MAX_BLOCK_WORK
-                                        + " units of work"));
+            if (exclusion.isPresent()) {
+                return new Outcome.Invalid(
+                        exclusion.get() instanceof Exclusion.OverBudget unpaid
+                                ? unpaid.refusal()
+                                : new Refusal(
+                                        BLOCK_WORK_EXCEEDED,
+                                        transaction + " takes the block over its limit of " + MAX_BLOCK_WORK
+                                                + " units of work"));
             }
         }
         return block.finish(rules.genesis());
+    }
+
+    /** Fills a leader's block. It omits what cannot be paid for, and what exceeds its member's share of the work. */
+    private void fill(BlockExecutor block, MerkleState parent, List<Transaction> offered) {
+        WorkShares shares = new WorkShares(offered, transaction -> share(parent, transaction));
+        for (Transaction transaction : offered) {
+            if (shares.isUsedUp(transaction)) {
+                continue;
+            }
+            long before = block.limitedWork();
+            if (block.tryInclude(transaction)
+                    .filter(Exclusion.BlockFull.class::isInstance)
+                    .isPresent()) {
+                return;
+            }
+            shares.add(transaction, block.limitedWork() - before);
+        }
     }
 
     // ledger.md, Transactions: at most once, and only up to its expiry, at most 1 h of block time ahead

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -94,6 +95,24 @@ class StorageBudgetRpcTest {
 
             assertThat(rpc.error("member.list", LINEARIZABLE).get("message").textValue())
                     .contains("half of its storage budget");
+        }
+    }
+
+    @Test
+    void requestsOfOtherMembersLeaveHalfOfTheBudgetOfTheNodesMember() {
+        try (RpcHarness rpc = start(RpcHarness.defaults())) {
+            TestOwners owners = new TestOwners(rpc.node);
+            var proposal = owners.proposal(TestOwners.setStake("charlie", 5));
+            spend(rpc);
+
+            assertThat(rpc.error("member.submit", owners.approval(ALICE, 1, proposal))
+                            .get("message")
+                            .textValue())
+                    .contains("carries no requests of other members");
+            assertThat(rpc.result("member.submit", owners.approval(BOB, 1, proposal))
+                            .get("member")
+                            .textValue())
+                    .isEqualTo("bob");
         }
     }
 }

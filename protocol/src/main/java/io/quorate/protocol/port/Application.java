@@ -37,7 +37,8 @@ public interface Application {
     /**
      * Like {@link #execute}, for a leader. The result is that of a valid block with some of the transactions, in their
      * order; the results name them. The block ends where the work would exceed the limit, but not before the first
-     * transaction. It omits transactions whose execution shows that a used-up balance would have to pay for them.
+     * transaction. It omits transactions whose execution shows that a used-up balance would have to pay for them, and
+     * those of a member that has had its share of the work.
      */
     default Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         return execute(parent, context, transactions);

@@ -56,7 +56,7 @@ public final class Methods {
                         new CallerNames(node, account.publicKey())),
                 new ConsensusMethods(node, names),
                 new MemberMethods(node, reads),
-                new OwnerRequestMethods(node, calls, clocks.wall()),
+                new OwnerRequestMethods(node, calls, submitter, clocks.wall()),
                 new GovernanceMethods(node, reads),
                 new RotationMethods(node, account, calls),
                 new RecentMethods(node, clocks.wall()),

@@ -47,12 +47,14 @@ final class OwnerRequestMethods {
 
     private final NodeService node;
     private final SignedCalls calls;
+    private final TransactionSubmitter submitter;
     private final InstantSource clock;
 
     /** The members with a request that is not answered yet. */
     private final Set<String> pending = ConcurrentHashMap.newKeySet();
 
-    OwnerRequestMethods(NodeService node, SignedCalls calls, InstantSource clock) {
+    OwnerRequestMethods(NodeService node, SignedCalls calls, TransactionSubmitter submitter, InstantSource clock) {
+        this.submitter = submitter;
         this.clock = clock;
         this.node = node;
         this.calls = calls;
@@ -96,6 +98,13 @@ final class OwnerRequestMethods {
                             ErrorCode.TRANSACTION_REFUSED,
                             "this node's key is not an active key of a member, so it cannot carry requests: use another node, of any member")
                     .asException();
+        }
+        // An owner can use its sequence number elsewhere after the check below. The request then fails at the carrier's
+        // cost.
+        if (carrier.active()
+                .filter(key -> !key.member().getName().equals(request.getMember()))
+                .isPresent()) {
+            submitter.requireHalfOfBudget("it carries no requests of other members: use another node");
         }
         BlockTime nextBlock = BlockTime.max(
                 new BlockTime(Math.max(0, clock.millis())),

@@ -123,7 +123,8 @@ final class TransactionSubmitter {
     /** Submits a new transaction without operations, within the same limits as one that the caller has signed. */
     CompletableFuture<Completion> writeEmpty(Caller caller, Duration timeout) throws RpcException {
         if (!payer(caller).isReserved()) {
-            requireHalfOfBudget();
+            requireHalfOfBudget(
+                    "a linearizable read needs a token that may submit: use another node, or another consistency");
         }
         Transaction empty = sign(node.nodeKey(), List.of());
         admit(caller, empty);
@@ -150,8 +151,13 @@ final class TransactionSubmitter {
                 : ResourceScope.publicHost(Origin.named(caller.from().toString()));
     }
 
-    /** This node's member pays for the empty transaction, and the public must not be able to stop that member's writes. */
-    private void requireHalfOfBudget() throws RpcException {
+    /**
+     * Refuses something for which this node's member may have to pay on behalf of others. They must not be able to stop that
+     * member's own writes.
+     *
+     * @param consequence the end of the error's sentence
+     */
+    void requireHalfOfBudget(String consequence) throws RpcException {
         ReadableState state = node.blocks().state();
         Optional<Payer> member = new Members(state)
                 .sender(node.nodeKey().publicKey())
@@ -162,8 +168,7 @@ final class TransactionSubmitter {
                 && balances.at(member.get(), now()) < balances.budget().bytes() / 2) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
-                            "this node's member has spent half of its storage budget, so a linearizable read needs a token"
-                                    + " that may submit: use another node, or another consistency")
+                            "this node's member has spent half of its storage budget, so " + consequence)
                     .asException();
         }
     }

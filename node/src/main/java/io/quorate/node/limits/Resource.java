@@ -92,6 +92,8 @@ public enum Resource {
     /** Frames of any kind. An honest peer forwards at most a fifth of a share for others: see {@code LinkBudget}. */
     PEER_FRAMES(
             Limit.of(VALIDATOR, 10_000).and(NODES, 6_500).and(PUBLIC, 10_000).perSecond(ofSeconds(4), ofSeconds(1))),
+    /** Proposals and transactions that are relayed to a member's nodes. Many connections must not multiply the upload. */
+    RELAYED_BYTES(Limit.of(NODES, mib(4)).perSecond(ofSeconds(8), ofSeconds(8))),
     /** New peer records, whose signatures are checked on an event loop. Records over the share are ignored. */
     PEER_RECORDS(Limit.of(VALIDATOR, 16).and(NODES, 16).and(PUBLIC, 64).perSecond(ofSeconds(16), ofSeconds(16))),
     /** Votes that are verified on an event loop, which costs less than waking a verifier. */

@@ -71,6 +71,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     private final Origin origin;
     private final OutboundQueue queue;
+    private final Rate relayed;
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final AtomicLong bytesIn = new AtomicLong();
     private final AtomicLong bytesOut = new AtomicLong();
@@ -112,6 +113,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         this.scope = scopeOf(Principal.PUBLIC);
         this.queue = new OutboundQueue(
                 environment.config().limits(), environment.limits().capacity(Resource.SEND_QUEUE), this::scope);
+        this.relayed = environment.limits().rate(Resource.RELAYED_BYTES);
         this.frames = environment.limits().rate(Resource.PEER_FRAMES);
         this.messages = new MessageReader(
                 environment.codec(),
@@ -263,6 +265,11 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (closing && successor == null) {
             return;
         }
+        // network.md, Shares: a node that misses a proposal fetches the block, and it needs no pending transaction
+        if ((kind == MessageKind.PROPOSAL || kind == MessageKind.TRANSACTIONS)
+                && !relayed.tryCharge(scope, bytes.length)) {
+            return;
+        }
         switch (queue.offer(kind, bytes)) {
             case QUEUED -> {
                 if (batch.isEmpty() || queue.bytes() >= FLUSH_BYTES) {
@@ -279,13 +286,13 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** Sends those records that the admission policy lets this node relay. Any thread. */
     void sendRecords(List<PeerRecord> records) {
         AdmissionPolicy policy = environment.peerTable().policy();
-        List<PeerRecord> relayed = records.stream()
+        List<PeerRecord> allowed = records.stream()
                 .filter(record -> record.nodeKey()
                                 .equals(environment.identity().nodeKey().publicKey())
                         || policy.relays(record.nodeKey(), record.validator().map(Hello.ValidatorProof::key)))
                 .toList();
-        if (decision instanceof AdmissionDecision.Admitted && !relayed.isEmpty()) {
-            sendPeers(PeersMessage.of(relayed));
+        if (decision instanceof AdmissionDecision.Admitted && !allowed.isEmpty()) {
+            sendPeers(PeersMessage.of(allowed));
         }
     }
 

@@ -3,6 +3,8 @@ package io.quorate.node.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.limits.LimitTree;
+import io.quorate.node.limits.Resource;
 import io.quorate.node.p2p.TestPeer.Event;
 import io.quorate.node.p2p.admission.AdmissionPolicy;
 import io.quorate.node.p2p.admission.AdmissionPolicy.Mode;
@@ -97,6 +99,29 @@ class ClosedNetworkTest {
         assertThat(member.network().limits().offenders().recent())
                 .singleElement()
                 .satisfies(offender -> assertThat(offender.faults()).containsExactly("invalid_block"));
+    }
+
+    @Test
+    void allNodesOfAMemberShareWhatIsRelayedToThem() throws IOException {
+        Map<PublicKey, String> nodes =
+                Map.of(TestPeer.key(2).publicKey(), "mallory", TestPeer.key(3).publicKey(), "mallory");
+        TestPeer relay = start(
+                1, new AdmissionPolicy(Mode.CLOSED, new Roster(nodes, Set.of(), Map.of(), Set.of(), List.of()), true));
+        TestPeer first = dialling(relay, 2, AdmissionPolicy.OPEN);
+        TestPeer second = dialling(relay, 3, AdmissionPolicy.OPEN);
+        relay.awaitConnected(first);
+        relay.awaitConnected(second);
+        LimitTree limits = relay.network().limits();
+
+        limits.rate(Resource.RELAYED_BYTES).charge(relay.network().scope(first.id()), 1L << 30);
+        limits.rate(Resource.RELAYED_BYTES).charge(relay.network().scope(second.id()), 1L << 30);
+        long before = limits.exceeded().mapToLong(LimitTree.Exceeded::times).sum();
+        relay.network().broadcast(new Message.TransactionsMessage(Optional.empty(), List.of()));
+        relay.network().broadcast(STATUS);
+
+        assertThat(limits.exceeded().mapToLong(LimitTree.Exceeded::times).sum() - before)
+                .as("the messages that were withheld: the transactions, but not the status")
+                .isEqualTo(2);
     }
 
     @Test

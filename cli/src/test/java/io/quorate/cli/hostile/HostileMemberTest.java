@@ -170,13 +170,16 @@ class HostileMemberTest {
         start(Role.MEMBER, SMALL_BUDGET);
 
         Attack puts = new OperationAttacks(attacker).putsIntoTheNamespaceOf("bob");
-        Flood flood = attacker.flood(puts, cluster.node("alice").address(), Long.MAX_VALUE, 16 * SMALL_BUDGET);
-        floods.add(flood);
-        judge.await("all transactions are sent", flood::isExhausted);
-        judge.awaitRead(flood, Flood.Sent::allBytes);
-        // Each round of writes takes at least one block, so there is room for all that was sent.
-        for (int round = 0; round < 16; round++) {
-            judge.assertWritesBecomeFinal();
+        // For a second after its start, a node may not know the new member yet, and then ignores its transactions.
+        for (int attempt = 0; attempt < 10 && storedBytes() < SMALL_BUDGET / 2; attempt++) {
+            Flood flood = attacker.flood(puts, cluster.node("alice").address(), Long.MAX_VALUE, 16 * SMALL_BUDGET);
+            floods.add(flood);
+            judge.await("all transactions are sent", flood::isExhausted);
+            judge.awaitRead(flood, Flood.Sent::allBytes);
+            // Each round of writes takes at least one block, so there is room for all that was sent.
+            for (int round = 0; round < 16; round++) {
+                judge.assertWritesBecomeFinal();
+            }
         }
 
         assertThat(storedBytes()).isBetween(SMALL_BUDGET / 2, withOvershoot(SMALL_BUDGET));

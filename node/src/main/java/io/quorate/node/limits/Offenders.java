@@ -19,12 +19,11 @@ public final class Offenders {
     /** How long an event is reported. */
     public static final Duration WINDOW = Duration.ofMinutes(1);
 
-    /** Only a member's own behaviour exceeds these. Other limits are also reached when this node or a link is slow. */
+    /** Only a member's own behaviour exceeds these. Other limits are also reached when this node or a link is slow, or others send much. */
     private static final Set<Resource> REPORTED = EnumSet.of(
             Resource.PEER_READ_TIME,
             Resource.PEER_FRAMES,
             Resource.PEER_RECORDS,
-            Resource.RELAYED_BYTES,
             Resource.VERIFY_TIME,
             Resource.ADMISSION_TIME);
 

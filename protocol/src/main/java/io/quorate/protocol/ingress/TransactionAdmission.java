@@ -56,7 +56,10 @@ final class TransactionAdmission {
             if (admissible) {
                 admitted.add(accepted.verified());
             }
-            if (signerPays) {
+            // A signer could otherwise save up withheld transactions, and release them through a relay when they are
+            // due.
+            boolean released = before == State.WITHHELD && admissible && !signer.equals(Share.GUEST);
+            if (signerPays || released) {
                 meter.chargeSigner(signer);
             } else {
                 meter.chargePeer();

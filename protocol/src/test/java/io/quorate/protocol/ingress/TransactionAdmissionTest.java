@@ -103,14 +103,14 @@ class TransactionAdmissionTest {
     }
 
     @Test
-    void whoeverRepeatsAWithheldTransactionPaysForItAndItMayBeAdmittedLater() {
+    void whoeverRepeatsAWithheldTransactionPaysUntilItIsAdmitted() {
         withheld = NO;
         assertThat(isAdmitted(signed())).isFalse();
         assertThat(isAdmitted(signed())).isFalse();
         withheld = Optional.empty();
         assertThat(isAdmitted(signed())).isTrue();
 
-        assertThat(charged).containsExactly("acme", "peer", "peer");
+        assertThat(charged).containsExactly("acme", "peer", "acme");
     }
 
     @Test

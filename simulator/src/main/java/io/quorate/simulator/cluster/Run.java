@@ -151,10 +151,23 @@ public final class Run {
                 + 40;
         long minMicros = world.scenario().pruning().isPresent() ? MIN_SYNC_MICROS : MIN_CONVERGENCE_MICROS;
         long healed = world.queue().now();
+        long deadline = healed + minMicros;
         while (!hasConverged(target, markers) && !world.hasSeenEnough()) {
             world.queue().step();
             long since = world.queue().now() - healed;
-            if ((world.statistics().views() > maxViews && since > minMicros) || since > CONVERGENCE_MICROS) {
+            boolean late =
+                    world.statistics().views() > maxViews && world.queue().now() > deadline;
+            if (late
+                    && honest.stream()
+                            .anyMatch(node -> node.sync()
+                                    .filter(SimulatedSync::isDownloading)
+                                    .isPresent())) {
+                // The time of a download depends on the size of the state, not on views. The overall limit still
+                // applies.
+                deadline = world.queue().now() + minMicros;
+                late = false;
+            }
+            if (late || since > CONVERGENCE_MICROS) {
                 throw new Violation(Invariant.LIVENESS, describeProgress(target, markers));
             }
         }

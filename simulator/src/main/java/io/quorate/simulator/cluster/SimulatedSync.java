@@ -244,6 +244,12 @@ final class SimulatedSync {
         }));
     }
 
+    /** Whether the node is fetching a snapshot. */
+    boolean isDownloading() {
+        return machines.filter(running -> running.sync().status() instanceof SyncStatus.Downloading)
+                .isPresent();
+    }
+
     private void onStatus(SyncStatus status) {
         world.report(observer -> observer.syncing(world.queue().now(), node.number(), status));
         if (status instanceof SyncStatus.Downloading) {

@@ -4,9 +4,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.chain.staking.ChainRules;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class LoadedModules {
     private final ChainRules rules;
     private final ModuleErrors errors;
-    private final AtomicReference<Generation> current;
+    private volatile Generation current;
 
     /**
      * A list of modules that is in force on some state.
@@ -44,20 +42,16 @@ final class LoadedModules {
     LoadedModules(ChainRules rules, ModuleSource code, ModuleErrors errors) {
         this.rules = rules;
         this.errors = errors;
-        this.current = new AtomicReference<>(new Generation(code));
-    }
-
-    private Generation generation() {
-        return Objects.requireNonNull(current.get());
+        this.current = new Generation(code);
     }
 
     ModuleSource source() {
-        return generation().source;
+        return current.source;
     }
 
     /** The router of the revision with this digest, if it is at hand. */
     Optional<Router> cached(ByteString digest) {
-        return cached(generation(), digest);
+        return cached(current, digest);
     }
 
     private static Optional<Router> cached(Generation generation, ByteString digest) {
@@ -72,7 +66,7 @@ final class LoadedModules {
      * @throws IllegalArgumentException if a module is missing or invalid
      */
     Router router(Revision revision) {
-        Generation generation = generation();
+        Generation generation = current;
         return cached(generation, revision.digest()).orElseGet(() -> {
             Router router = create(generation, revision.specs());
             Cached before = generation.cached;
@@ -85,16 +79,22 @@ final class LoadedModules {
 
     /** As {@link #router}, for modules that are not in force yet. */
     Router create(List<ModuleSpec> specs) {
-        return create(generation(), specs);
+        return create(current, specs);
     }
 
     private Router create(Generation generation, List<ModuleSpec> specs) {
         return new Router(rules, specs, generation.source, (module, method, thrown) -> {
             if (thrown instanceof VirtualMachineError) {
-                // A late fault in classes that were discarded already must not discard their successors.
-                current.compareAndSet(generation, new Generation(generation.source));
+                discard(generation);
             }
             errors.onException(module, method, thrown);
         });
+    }
+
+    /** A late fault in classes that were discarded already must not discard their successors. */
+    private synchronized void discard(Generation faulty) {
+        if (current == faulty) {
+            current = new Generation(faulty.source);
+        }
     }
 }

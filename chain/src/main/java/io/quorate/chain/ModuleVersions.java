@@ -14,9 +14,7 @@ import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Gives the modules that are in force on a state, and runs the migrations of upgrades. Thread-safe, but blocks must be
@@ -32,7 +30,7 @@ final class ModuleVersions {
     private final LoadedModules reading;
 
     /** The highest revision seen. Older states are rare: they are on a fork, or were read just before a change. */
-    private final AtomicReference<Revision> newest;
+    private volatile Revision newest;
 
     private volatile Optional<FailedTrial> failedTrial = Optional.empty();
 
@@ -43,14 +41,14 @@ final class ModuleVersions {
         this.rules = rules;
         this.executing = new LoadedModules(rules, source, errors);
         this.reading = new LoadedModules(rules, source, errors);
-        this.newest = new AtomicReference<>(genesis);
+        this.newest = genesis;
         // This refuses a genesis whose modules are missing or invalid.
         executing.router(genesis);
     }
 
     /** The modules of the newest state seen. No result may depend on them. */
     Router newest() {
-        return reading.router(Objects.requireNonNull(newest.get()));
+        return reading.router(newest);
     }
 
     /** The modules in force, for admission and queries; empty if this node lacks one. */
@@ -75,7 +73,11 @@ final class ModuleVersions {
             return Optional.empty();
         }
         Router router = code.router(revision);
-        newest.updateAndGet(known -> revision.number() >= known.number() ? revision : known);
+        synchronized (this) {
+            if (revision.number() >= newest.number()) {
+                newest = revision;
+            }
+        }
         return Optional.of(router);
     }
 

@@ -5,6 +5,7 @@ import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.runtime.core.SeenTransactions;
+import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -28,7 +29,7 @@ import java.util.stream.IntStream;
 
 /**
  * Makes messages that are expensive to verify, and for which no penalty is provable: in turn a signed proposal for a distant
- * view, and a batch of expired transactions. Each has 450 transactions, of a key of its own.
+ * view, and a batch of expired transactions. Each is made of 450 transactions of a key of its own, or as many as fit.
  */
 final class VerifierAttack {
     private static final int TRANSACTIONS = 450;
@@ -64,7 +65,7 @@ final class VerifierAttack {
     Message next(Epoch epoch, ValidatorIndex self) {
         List<Transaction> body = bodies.get(sent++ % BODIES);
         if (sent % 2 == 0) {
-            return new Message.TransactionsMessage(Optional.empty(), body);
+            return new Message.TransactionsMessage(Optional.empty(), body.subList(0, Limits.MAX_FORWARDED));
         }
         BlockHeader header = new BlockHeader(
                 BlockHeader.VERSION,

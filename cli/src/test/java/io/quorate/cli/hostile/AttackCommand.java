@@ -9,7 +9,7 @@ import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.node.cluster.MemberKeys;
+import io.quorate.node.cluster.TestMember;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.PassphraseSource;
@@ -148,11 +148,11 @@ public final class AttackCommand implements Callable<Integer> {
         floods.forEach(flood -> System.out.println(flood.node() + " " + flood));
     }
 
-    private MemberKeys keys() {
+    private TestMember keys() {
         Path keystore = NodeKeys.directory(basePath);
         KeyEntry node = load(keystore, KeyPurpose.NODE.id()).orElseThrow(() -> missing(keystore, "node"));
         Path owners = ownerKey.toAbsolutePath().getParent();
-        return new MemberKeys(
+        return new TestMember(
                 member,
                 load(owners, ownerKey.getFileName().toString().replaceFirst("\\.json$", ""))
                         .orElseThrow(() -> missing(ownerKey, "owner")),

@@ -11,7 +11,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.cluster.MemberKeys;
+import io.quorate.node.cluster.TestMember;
 import io.quorate.node.config.Chains;
 import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.identity.Hello;
@@ -67,7 +67,7 @@ final class Attacker implements AutoCloseable {
     private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(60);
 
     private final Genesis genesis;
-    private final MemberKeys keys;
+    private final TestMember keys;
     private final Role role;
     private final QuorateClient client;
     private final ChainView view;
@@ -80,7 +80,7 @@ final class Attacker implements AutoCloseable {
     private final Signer instanceKey;
 
     /** Creates an attacker that reads the chain from this RPC server. Sends nothing yet. */
-    Attacker(Genesis genesis, MemberKeys keys, Role role, QuorateClient client) {
+    Attacker(Genesis genesis, TestMember keys, Role role, QuorateClient client) {
         this.genesis = genesis;
         this.keys = keys;
         this.role = role;
@@ -156,7 +156,7 @@ final class Attacker implements AutoCloseable {
         return genesis;
     }
 
-    MemberKeys keys() {
+    TestMember keys() {
         return keys;
     }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.members.Members;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.cluster.Cluster;
 import io.quorate.node.cluster.ClusterNode;
-import io.quorate.node.cluster.MemberKeys;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestMember;
 import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.protocol.codec.WireCodec;
@@ -28,14 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** The attacks are what they claim to be. One that a change of a format had made malformed would be harmless, and prove nothing. */
 @Tag("full")
 class AttackerTest {
-    private static final MemberKeys MALLORY = MemberKeys.of("mallory");
+    private static final TestMember MALLORY = TestMember.of("mallory");
 
-    private Cluster cluster;
+    private InProcessCluster cluster;
     private ClusterNode alice;
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
-        cluster = Cluster.in(directory)
+        cluster = InProcessCluster.in(directory)
                 .validators("alice")
                 .absentValidator(MALLORY, 1)
                 .genesis(json -> json.put("epochDuration", "1h"))

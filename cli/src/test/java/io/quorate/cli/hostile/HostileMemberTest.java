@@ -6,9 +6,9 @@ import io.quorate.cli.hostile.Attack.Delivery;
 import io.quorate.cli.hostile.Attack.Manner;
 import io.quorate.cli.hostile.Attacker.Role;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.cluster.Cluster;
 import io.quorate.node.cluster.ClusterNode;
-import io.quorate.node.cluster.MemberKeys;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestMember;
 import io.quorate.node.config.Chains;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.protocol.types.Transaction;
@@ -38,7 +38,7 @@ class HostileMemberTest {
     private static final int WRITES_PER_KIND = Integer.getInteger("hostile.writes", 1);
     private static final Pattern KINDS = Pattern.compile(System.getProperty("hostile.kinds", ""));
 
-    private static final MemberKeys MALLORY = MemberKeys.of("mallory", 16);
+    private static final TestMember MALLORY = TestMember.of("mallory", 16);
 
     private static final int BLOCK_BYTES = 256 * 1024;
     private static final long SMALL_BUDGET = 256 * 1024;
@@ -50,7 +50,7 @@ class HostileMemberTest {
     @TempDir
     Path directory;
 
-    private Cluster cluster;
+    private InProcessCluster cluster;
     private Attacker attacker;
     private Attacks attacks;
     private Judge judge;
@@ -191,7 +191,7 @@ class HostileMemberTest {
      * outlasts the test, so that neither evidence nor its expulsion takes its key out of the set.
      */
     private void start(Role role, long budget) throws Exception {
-        Cluster.Builder builder = Cluster.in(directory)
+        InProcessCluster.Builder builder = InProcessCluster.in(directory)
                 .validators("alice", "bob", "carol", "dave")
                 .setting("snapshot-interval", "10")
                 .genesis(json -> json.put("maxBlockBytes", BLOCK_BYTES))

@@ -20,9 +20,9 @@ import io.quorate.cli.hostile.Attacker.Role;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.ledger.values.KvOperation;
-import io.quorate.node.cluster.Cluster;
 import io.quorate.node.cluster.ClusterNode;
-import io.quorate.node.cluster.MemberKeys;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestMember;
 import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Identity;
@@ -53,14 +53,14 @@ import org.slf4j.LoggerFactory;
 /** Attacks that need a sequence of messages, and that once succeeded on running nodes. */
 @Tag("full")
 class HostileSequencesTest {
-    private static final MemberKeys MALLORY = MemberKeys.of("mallory", 30);
+    private static final TestMember MALLORY = TestMember.of("mallory", 30);
     private static final int BLOCK_BYTES = 1 << 20;
     private static final long BUDGET = 1L << 30;
 
     @TempDir
     Path directory;
 
-    private Cluster cluster;
+    private InProcessCluster cluster;
     private Attacker attacker;
     private Judge judge;
 
@@ -156,7 +156,7 @@ class HostileSequencesTest {
     @Test
     void aMemberIsNotNamedForWhatOthersHaveRelayedToIt() throws Exception {
         start(Role.VALIDATOR, json -> {});
-        MemberKeys erin = MemberKeys.of("erin", 8);
+        TestMember erin = TestMember.of("erin", 8);
         cluster.admit(erin, 0);
         ClusterNode alice = cluster.node("alice");
         try (Attacker listener = new Attacker(cluster.genesis(), erin, Role.MEMBER, QuorateClient.at(alice.rpcUrl()))) {
@@ -187,7 +187,7 @@ class HostileSequencesTest {
     }
 
     private void start(Role role, Consumer<ObjectNode> genesis) throws Exception {
-        Cluster.Builder builder = Cluster.in(directory)
+        InProcessCluster.Builder builder = InProcessCluster.in(directory)
                 .validators("alice", "bob", "carol", "dave")
                 .genesis(json -> json.put("maxBlockBytes", BLOCK_BYTES).put("epochDuration", "1h"))
                 .genesis(json ->

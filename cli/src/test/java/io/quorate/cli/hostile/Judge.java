@@ -8,8 +8,8 @@ import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.cluster.Cluster;
 import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.core.Inbox;
 import io.quorate.protocol.port.BlockStore;
@@ -30,13 +30,13 @@ import java.util.regex.Pattern;
 
 /** Checks by counts, never by time, that the honest nodes of a cluster withstand an attacker. */
 final class Judge {
-    private final Cluster cluster;
+    private final InProcessCluster cluster;
     private final String attacker;
     private final Map<ClusterNode, QuorateClient> clients = new LinkedHashMap<>();
     private long writes;
 
     /** @param attacker the name of the hostile member; all members whose nodes run are honest */
-    Judge(Cluster cluster, String attacker) {
+    Judge(InProcessCluster cluster, String attacker) {
         this.cluster = cluster;
         this.attacker = attacker;
         cluster.nodes().forEach(node -> clients.put(node, QuorateClient.at(node.rpcUrl())));

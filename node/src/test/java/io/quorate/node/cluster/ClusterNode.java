@@ -27,15 +27,15 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 
-/** One run of a member's node in a {@link Cluster}, with its RPC server. A restart creates a new instance. Thread-safe. */
+/** One run of a member's node in a {@link InProcessCluster}, with its RPC server. A restart creates a new instance. Thread-safe. */
 public final class ClusterNode {
     private static final Duration TRANSACTION_LIFETIME = Duration.ofMinutes(10);
 
-    private final MemberKeys keys;
+    private final TestMember keys;
     private final Node node;
     private final RpcServer rpc;
 
-    ClusterNode(MemberKeys keys, NodeConfig config) {
+    ClusterNode(TestMember keys, NodeConfig config) {
         this.keys = keys;
         this.node = Node.start(config, () -> NodeKeys.load(config, Map.of()));
         RpcConfig settings = RpcConfig.at(config.rpc().listen());

@@ -17,21 +17,21 @@ import java.util.stream.IntStream;
 /**
  * The private keys of a member in a test.
  *
- * @param nodes at least one node key; the member's node in a {@link Cluster} uses the first
+ * @param nodes at least one node key; the member's node in a {@link InProcessCluster} uses the first
  */
-public record MemberKeys(String name, KeyEntry owner, KeyEntry operator, KeyEntry consensus, List<KeyEntry> nodes) {
-    public MemberKeys {
+public record TestMember(String name, KeyEntry owner, KeyEntry operator, KeyEntry consensus, List<KeyEntry> nodes) {
+    public TestMember {
         nodes = List.copyOf(nodes);
     }
 
     /** Derives Ed25519 keys from the member's name, with one node key. */
-    public static MemberKeys of(String name) {
+    public static TestMember of(String name) {
         return of(name, 1);
     }
 
     /** Derives Ed25519 keys from the member's name, with this many node keys. */
-    public static MemberKeys of(String name, int nodeKeys) {
-        return new MemberKeys(
+    public static TestMember of(String name, int nodeKeys) {
+        return new TestMember(
                 name,
                 derive(KeyPurpose.OWNER, name),
                 derive(KeyPurpose.ACCOUNT, name),

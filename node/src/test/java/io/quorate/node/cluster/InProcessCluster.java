@@ -55,7 +55,7 @@ import java.util.stream.Collectors;
  * its keystores are not encrypted and RPC needs no token. Blocks and epochs are short. Not thread-safe.
  *
  * <pre>
- * try (Cluster cluster = Cluster.in(directory).validators("alice", "bob", "carol", "dave").start()) {
+ * try (InProcessCluster cluster = InProcessCluster.in(directory).validators("alice", "bob", "carol", "dave").start()) {
  *     cluster.restart("bob");
  *     cluster.succeed(cluster.node("bob").write("key", "value"));
  * }
@@ -64,7 +64,7 @@ import java.util.stream.Collectors;
  * <p>Every method that waits throws an {@link AssertionError} with the state of all nodes if a node stops by itself, or
  * after a time that only a halted chain needs.
  */
-public final class Cluster implements AutoCloseable {
+public final class InProcessCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     /** How often a condition is checked while no block becomes final. */
@@ -75,7 +75,7 @@ public final class Cluster implements AutoCloseable {
     private final Path directory;
     private final Genesis genesis;
     private final Map<String, String> commonSettings;
-    private final Map<String, MemberKeys> members = new HashMap<>();
+    private final Map<String, TestMember> members = new HashMap<>();
     private final Map<String, Map<String, String>> ownSettings = new HashMap<>();
     private final Map<String, ClusterNode> running = new LinkedHashMap<>();
     private final Semaphore events = new Semaphore(0);
@@ -86,7 +86,7 @@ public final class Cluster implements AutoCloseable {
         private static final long STAKE = 100;
 
         private final Path directory;
-        private final Map<MemberKeys, Long> founders = new LinkedHashMap<>();
+        private final Map<TestMember, Long> founders = new LinkedHashMap<>();
         private final List<String> started = new ArrayList<>();
         private final Map<String, String> settings = new HashMap<>();
         private Consumer<ObjectNode> genesis = json -> json.put("name", "cluster")
@@ -102,14 +102,14 @@ public final class Cluster implements AutoCloseable {
         /** Adds founders with a stake of 100 each, whose nodes start with the cluster. */
         public Builder validators(String... names) {
             for (String name : names) {
-                absentValidator(MemberKeys.of(name), STAKE);
+                absentValidator(TestMember.of(name), STAKE);
                 started.add(name);
             }
             return this;
         }
 
         /** Adds a founder whose node does not start with the cluster. The test starts it later, or uses its keys. */
-        public Builder absentValidator(MemberKeys keys, long stake) {
+        public Builder absentValidator(TestMember keys, long stake) {
             founders.put(keys, stake);
             return this;
         }
@@ -127,8 +127,8 @@ public final class Cluster implements AutoCloseable {
         }
 
         /** Starts the nodes, and returns when they are connected to each other and have finalized a block. */
-        public Cluster start() throws IOException, InterruptedException {
-            Cluster cluster = new Cluster(this);
+        public InProcessCluster start() throws IOException, InterruptedException {
+            InProcessCluster cluster = new InProcessCluster(this);
             try {
                 started.forEach(name -> cluster.start(name, Map.of()));
                 cluster.awaitConnected();
@@ -141,9 +141,9 @@ public final class Cluster implements AutoCloseable {
         }
 
         private byte[] genesisFile() {
-            List<MemberKeys> all = List.copyOf(founders.keySet());
+            List<TestMember> all = List.copyOf(founders.keySet());
             ObjectNode json = (ObjectNode) Json.read(
-                    TestFounders.genesis(all.stream().map(MemberKeys::file).toArray(MemberFile[]::new)));
+                    TestFounders.genesis(all.stream().map(TestMember::file).toArray(MemberFile[]::new)));
             for (int i = 0; i < all.size(); i++) {
                 ((ObjectNode) json.get("validators").get(i)).put("stake", founders.get(all.get(i)));
             }
@@ -157,14 +157,14 @@ public final class Cluster implements AutoCloseable {
         return new Builder(directory);
     }
 
-    private Cluster(Builder builder) throws IOException {
+    private InProcessCluster(Builder builder) throws IOException {
         this.directory = Files.createDirectories(builder.directory);
         this.commonSettings = Map.copyOf(builder.settings);
         this.genesis = GenesisFile.read(Files.write(genesisFile(), builder.genesisFile()));
         builder.founders.keySet().forEach(this::storeKeys);
     }
 
-    private void storeKeys(MemberKeys keys) {
+    private void storeKeys(TestMember keys) {
         members.put(keys.name(), keys);
         Keystore.open(directory.resolve("owners")).store(keys.name(), keys.owner(), Optional.empty());
         Keystore keystore = Keystore.open(NodeKeys.directory(basePath(keys.name())));
@@ -195,7 +195,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** The keys with which a member founded the chain or was admitted. */
-    public MemberKeys keys(String member) {
+    public TestMember keys(String member) {
         return Optional.ofNullable(members.get(member))
                 .orElseThrow(() -> new IllegalArgumentException(member + " is not a member of this cluster"));
     }
@@ -261,7 +261,7 @@ public final class Cluster implements AutoCloseable {
     // ---- governance
 
     /** Admits a member by a proposal. With stake, the member still has to join the validator set. */
-    public void admit(MemberKeys keys, long stake) throws InterruptedException {
+    public void admit(TestMember keys, long stake) throws InterruptedException {
         govern(Action.newBuilder()
                 .setAdmit(Admit.newBuilder().setFile(keys.file()).setStake(stake))
                 .build());

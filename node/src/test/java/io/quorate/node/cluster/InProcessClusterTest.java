@@ -11,16 +11,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ClusterTest {
+class InProcessClusterTest {
     @Test
     void nodesRestartAndMembersAreAdmittedAndExpelled(@TempDir Path directory) throws Exception {
-        try (Cluster cluster = Cluster.in(directory).validators("alice", "bob").start()) {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).validators("alice", "bob").start()) {
             FinalTransaction before = cluster.succeed(cluster.node("bob").write("key", "before"));
             ClusterNode bob = cluster.restart("bob");
             assertThat(bob.node().blocks().header(before.height()))
                     .contains(before.block().header());
 
-            cluster.admit(MemberKeys.of("carol"), 0);
+            cluster.admit(TestMember.of("carol"), 0);
             ClusterNode carol = cluster.start("carol", Map.of("validator", "false"));
             cluster.awaitNextEpoch();
             cluster.succeed(carol.write("key", "value"));

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** consensus.md, Idle. The block interval is 1 s. */
-class EmptyBlocksTest {
+class EmptyBlockAttackTest {
     private static final int SECONDS = 15;
 
     private final Cluster cluster = new Cluster(1, 1, 1, 1, 1).startAll();

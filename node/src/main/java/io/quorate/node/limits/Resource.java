@@ -89,7 +89,7 @@ public enum Resource {
 
     /** New connections, each of which costs several threads some time even if it sends nothing. */
     CONNECTS(Limit.of(MEMBER, 1_000).and(PUBLIC, 1_000).and(HANDSHAKES, 1_000).perSecond(ofSeconds(4), ofSeconds(4))),
-    /** Frames of any kind. An honest peer forwards at most a fifth of a share for others: see {@code LinkBudget}. */
+    /** Frames of any kind. An honest peer forwards at most about 1,300 a second for others: see {@code LinkBudget}. */
     PEER_FRAMES(
             Limit.of(VALIDATOR, 10_000).and(NODES, 6_500).and(PUBLIC, 10_000).perSecond(ofSeconds(4), ofSeconds(1))),
     /** Proposals and transactions that are relayed to a member's nodes. Many connections must not multiply the upload. */

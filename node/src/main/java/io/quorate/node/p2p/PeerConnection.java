@@ -128,8 +128,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         ReadThrottle.admit(channel, this::scope);
         if (scope.isReserved()) {
             ReadThrottle.delay(channel, frames.charge(scope, FRAMES_PER_CONNECTION));
-        }
-        if (!scope.isReserved() && channel.isActive()) {
+        } else if (channel.isActive()) {
             // After a plain close, the kernel would keep megabytes for minutes for a peer that does not read.
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
         }

@@ -107,7 +107,6 @@ final class TransactionPool {
             return Optional.of(new Refusal(RefusalCode.INTERNAL.name(), "a block with it could not be executed"));
         }
         BlockTime last = state.head().header().time();
-
         // The ingress has checked this too, but the transaction may have become final since.
         Optional<Refusal> refusal =
                 replicaPorts.application().refuse(replicaPorts.store().state(), BlockTime.max(last, now), transaction);

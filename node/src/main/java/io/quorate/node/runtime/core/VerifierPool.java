@@ -32,10 +32,10 @@ import java.util.function.ToLongFunction;
 /**
  * Verifies peers' messages on its own threads and puts the valid ones into the inbox.
  *
- * <p>Members have three pools, so that transactions delay no block, and neither delays a vote. Their short consensus messages are verified
- * directly on the event loop up to a rate, because that costs less than waking another thread. The public has three
- * pools of its own, so that no member waits for one of its messages. In each {@link WorkerPool} the scopes take turns,
- * weighted by signature checks.
+ * <p>Members have three pools, so that transactions delay no block, and neither delays a vote.  Their short
+ * consensus messages are verified directly on the event loop up to a rate, because that costs less than waking another
+ * thread. The public has three pools of its own, so that no member waits for one of its messages. In each
+ * {@link WorkerPool} the scopes take turns, weighted by signature checks.
  *
  * <p>Messages of a near future epoch whose validator set is unknown are kept ({@link Ingress}) and verified when that
  * epoch begins.
@@ -63,8 +63,8 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private final Inbox inbox;
     private final SeenTransactions pooled = new SeenTransactions(SeenTransactions.CAPACITY);
     private final Function<PeerId, ResourceScope> scopes;
-
     private final BooleanSupplier isValidator;
+
 
     private final Rate inlineVotes;
     private final Rate inlineSignatures;
@@ -154,7 +154,6 @@ public final class VerifierPool implements Observer, AutoCloseable {
         this.ingress = ingress;
         this.inbox = inbox;
         this.scopes = scopes;
-
         this.isValidator = isValidator;
         this.admissionTime = limits.rate(Resource.ADMISSION_TIME);
         this.inlineVotes = limits.rate(Resource.INLINE_VOTES);

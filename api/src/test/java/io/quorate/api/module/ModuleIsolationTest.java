@@ -48,8 +48,13 @@ class ModuleIsolationTest {
 
     /** A call or query is a verb and an argument. */
     private static final String PROBE = """
-            import com.google.protobuf.*;
-            import io.quorate.chain.module.*;
+                        import com.google.protobuf.Empty;
+            import com.google.protobuf.StringValue;
+            import io.quorate.chain.module.CallContext;
+            import io.quorate.chain.module.ChainModule;
+            import io.quorate.chain.module.ModuleSchema;
+            import io.quorate.chain.module.ReadContext;
+
             import java.util.ServiceLoader;
             import java.util.function.Supplier;
 

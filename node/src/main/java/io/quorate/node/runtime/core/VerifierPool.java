@@ -65,7 +65,6 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private final Function<PeerId, ResourceScope> scopes;
     private final BooleanSupplier isValidator;
 
-
     private final Rate inlineVotes;
     private final Rate inlineSignatures;
     private final Rate verifyTime;

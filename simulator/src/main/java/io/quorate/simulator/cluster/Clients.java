@@ -12,6 +12,7 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -28,6 +29,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -43,8 +45,11 @@ final class Clients {
     /** All nodes have started and are connected by then. */
     private static final long DEMO_START_MICROS = 50_000;
 
-    /** Time until a client retries after a node's mempool was full, or after the node started. */
+    /** Time until a client retries after a temporary refusal, or after the node started. */
     private static final long RETRY_MICROS = 100_000;
+
+    private static final Set<String> TEMPORARY_REFUSALS =
+            Set.of(Admission.Refused.MEMPOOL_FULL, Admission.Refused.SENDER_SHARE, RefusalCode.BUDGET_EXHAUSTED.name());
 
     private static final long LIFETIME_MILLIS = 600_000;
 
@@ -210,7 +215,7 @@ final class Clients {
 
     /**
      * Submits one marker transaction to each of these nodes. All of them must become final after the network healed, so
-     * a client retries while a mempool is full, and after each start of its node.
+     * a client retries after each temporary refusal, and after each start of its node.
      */
     List<TransactionId> submitMarkers(List<SimulatedNode> machines) {
         List<TransactionId> given = new ArrayList<>();
@@ -309,7 +314,8 @@ final class Clients {
         if (refusal.isPresent()) {
             moduleClients.refused(transaction, refusal.get());
             storeClients.forEach(client -> client.refused(node, transaction));
-            if (markers.containsKey(transaction) && refusal.get().code().equals(Admission.Refused.MEMPOOL_FULL)) {
+            if (markers.containsKey(transaction)
+                    && TEMPORARY_REFUSALS.contains(refusal.get().code())) {
                 retry(markers.get(transaction), node);
             }
         }

@@ -6,6 +6,7 @@ import { summarizeHealth } from './verdict.js';
 const WELL = {
   healthy: true, progress: 'FINALIZING', signing: 'SIGNING', quorumConnected: true, sinceFinalizedMillis: 400,
   connectedPower: 1, totalPower: 4, quorumPower: 3, notConnected: [], notVoting: [], wrongClocks: [], flooding: [],
+  offenders: [],
 };
 const headline = (changes) => Object.values(summarizeHealth({ ...WELL, ...changes }, 7)).join(' | ');
 
@@ -18,6 +19,12 @@ test('connected and voting are told apart', () => {
 
 test('a flooding validator is named', () => {
   assert.equal(headline({ flooding: [{ name: 'bob' }] }), 'fair | Finalizing blocks | Flooding this node: bob.');
+});
+
+test('a member that exceeds its share is named', () => {
+  assert.equal(
+    headline({ offenders: [{ member: 'mallory' }] }),
+    'fair | Finalizing blocks | Throttled or faulty in the last minute: mallory.');
 });
 
 test('a validator that does not sign says why', () => {

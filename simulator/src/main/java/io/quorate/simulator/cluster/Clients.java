@@ -47,8 +47,8 @@ final class Clients {
     /** Time until a client retries after a temporary refusal, or after the node started. */
     private static final long RETRY_MICROS = 100_000;
 
-    private static final List<String> TEMPORARY_REFUSALS =
-            List.of(Admission.Refused.MEMPOOL_FULL, Admission.Refused.SENDER_SHARE, RefusalCode.BUDGET_EXHAUSTED.name());
+    private static final List<String> TEMPORARY_REFUSALS = List.of(
+            Admission.Refused.MEMPOOL_FULL, Admission.Refused.SENDER_SHARE, RefusalCode.BUDGET_EXHAUSTED.name());
 
     private static final long LIFETIME_MILLIS = 600_000;
 

@@ -47,7 +47,6 @@ import io.quorate.protocol.types.RefusalCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -391,15 +390,7 @@ public final class Chain implements Application {
             }
         }
         return modules.of(state).flatMap(router -> {
-            Epoch epoch = PastSets.of(state).current();
-            // Whether a transaction of a lane succeeds depends neither on its block's height nor on the proposer.
-            BlockContext trial = new BlockContext(
-                    Height.ZERO,
-                    epoch,
-                    time,
-                    PastSets.find(state, time, epoch).orElseThrow(),
-                    new ValidatorIndex(0),
-                    false);
+            BlockContext trial = PastSets.trialBlock(state, PastSets.of(state).current(), time, false);
             ExecutionScope scope = BlockExecutor.scope(state, transaction);
             TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(trial, sender);
             return spending(state, time).charge(state, sender, transaction, scope, result);

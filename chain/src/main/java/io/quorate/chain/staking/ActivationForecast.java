@@ -6,9 +6,7 @@ import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Staking;
-import io.quorate.protocol.types.ValidatorIndex;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -55,14 +53,7 @@ public final class ActivationForecast {
 
     private static void end(Overlay future, Epoch epoch) {
         // Neither the time nor the weights of leaders matter for the queue.
-        BlockTime time = new BlockTime(0);
-        BlockContext last = new BlockContext(
-                Height.ZERO,
-                epoch,
-                time,
-                PastSets.find(future, time, epoch).orElseThrow(),
-                new ValidatorIndex(0),
-                true);
+        BlockContext last = PastSets.trialBlock(future, epoch, new BlockTime(0), true);
         new EpochEnd(future, last, Staking.DEFAULT, new ArrayList<>()).run();
     }
 }

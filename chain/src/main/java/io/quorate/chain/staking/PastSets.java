@@ -4,12 +4,15 @@ import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.RecordReader;
 import io.quorate.chain.state.RecordWriter;
 import io.quorate.chain.state.Space;
+import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Validator;
+import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
@@ -64,6 +67,15 @@ public record PastSets(Epoch oldest, Epoch current) {
                 .map(RecordReader::new)
                 .map(in -> new PastSets(new Epoch(in.number()), new Epoch(in.number())))
                 .orElseThrow(() -> new IllegalStateException("the state has no epoch record"));
+    }
+
+    /**
+     * The context of a block of an epoch, for a trial execution whose result depends neither on the block's height nor on
+     * its proposer.
+     */
+    public static BlockContext trialBlock(ReadableState state, Epoch epoch, BlockTime time, boolean lastOfEpoch) {
+        return new BlockContext(
+                Height.ZERO, epoch, time, find(state, time, epoch).orElseThrow(), new ValidatorIndex(0), lastOfEpoch);
     }
 
     public static void first(Overlay overlay, Epoch epoch, ValidatorSet set) {

@@ -9,10 +9,8 @@ import io.quorate.protocol.mempool.Isolation.Isolated;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -23,12 +21,10 @@ public final class HealthLog {
     private static final Logger CONSENSUS = LoggerFactory.getLogger("quorate.consensus");
     private static final Logger NODE = LoggerFactory.getLogger("quorate.node");
     private static final long STALL_REPEAT_NANOS = Duration.ofSeconds(10).toNanos();
-    private static final long SKEW_REPEAT_NANOS = Duration.ofHours(1).toNanos();
-    private static final long ISOLATION_REPEAT_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final LongSupplier nanos;
-    private final Map<String, Long> isolationLoggedNanos = new TreeMap<>();
-    private final Map<String, Long> skewLoggedNanos = new TreeMap<>();
+    private final RepeatLimit<String> isolations;
+    private final RepeatLimit<String> skews;
     private long stallLoggedNanos;
     private NodeSigning signing = NodeSigning.NO_VALIDATOR;
     private Optional<MemberProblem> loggedProblem = Optional.empty();
@@ -37,6 +33,8 @@ public final class HealthLog {
     /** Paces repeated warnings by a monotonic clock. */
     public HealthLog(LongSupplier nanos) {
         this.nanos = nanos;
+        this.isolations = new RepeatLimit<>(Duration.ofMinutes(10), nanos);
+        this.skews = new RepeatLimit<>(Duration.ofHours(1), nanos);
         this.stallLoggedNanos = nanos.getAsLong();
     }
 
@@ -56,13 +54,13 @@ public final class HealthLog {
                     loggedProblem = Optional.of(found);
                     NODE.warn("{}; {}", found.problem(), found.remedy());
                 });
-        logIsolated(health.replica().isolated(), now);
-        skewLoggedNanos.values().removeIf(at -> now - at >= SKEW_REPEAT_NANOS);
-        health.clockSkew().ifPresent(skew -> logSkew("this machine's clock", skew, now));
+        logIsolated(health.replica().isolated());
+
+        health.clockSkew().ifPresent(skew -> logSkew("this machine's clock", skew));
         Set<String> before = flooding;
         flooding = new TreeSet<>();
         for (ValidatorHealth validator : health.validators()) {
-            validator.clockSkew().ifPresent(skew -> logSkew("the clock of " + validator.name(), skew, now));
+            validator.clockSkew().ifPresent(skew -> logSkew("the clock of " + validator.name(), skew));
             validator.floodRate().ifPresent(rate -> {
                 flooding.add(validator.name());
                 if (!before.contains(validator.name())) {
@@ -75,11 +73,11 @@ public final class HealthLog {
         }
     }
 
-    private void logIsolated(List<Isolated> isolated, long now) {
-        isolationLoggedNanos.values().removeIf(at -> now - at >= ISOLATION_REPEAT_NANOS);
+    private void logIsolated(List<Isolated> isolated) {
+
         for (Isolated one : isolated) {
             String submitter = one.submitter().label();
-            if (isolationLoggedNanos.putIfAbsent(submitter, now) == null) {
+            if (isolations.isDue(submitter)) {
                 CONSENSUS.warn(
                         "{}{}{}",
                         IsolationText.problem(submitter, one.modules()),
@@ -101,8 +99,8 @@ public final class HealthLog {
         signing = next;
     }
 
-    private void logSkew(String clock, Duration ahead, long now) {
-        if (skewLoggedNanos.putIfAbsent(clock, now) == null) {
+    private void logSkew(String clock, Duration ahead) {
+        if (skews.isDue(clock)) {
             CONSENSUS.warn(
                     "{} is {} s {} that of most validators: synchronise it",
                     clock,

@@ -15,13 +15,14 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Logs consensus events for operators. A final block is one line; blocks within a tenth of a second share a line, so
@@ -30,11 +31,11 @@ import org.slf4j.LoggerFactory;
 public final class LogObserver implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.consensus");
     private static final long LINE_INTERVAL_NANOS = 100_000_000;
-    private static final long INVALID_INTERVAL_NANOS = 60_000_000_000L;
 
     private final ValidatorNames names;
-    /** When an invalid proposal of each leader last caused a warning. Further ones within a minute are debug lines. */
-    private final Map<ValidatorIndex, Long> invalidWarnedNanos = new TreeMap<>();
+    /** Each leader's invalid proposals cause one warning a minute. Further ones are debug lines. */
+    private final RepeatLimit<ValidatorIndex> invalidWarnings =
+            new RepeatLimit<>(Duration.ofMinutes(1), System::nanoTime);
 
     private long lastNanos = System.nanoTime() - LINE_INTERVAL_NANOS;
     private long blocks;
@@ -86,15 +87,12 @@ public final class LogObserver implements Observer {
     @Override
     public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
         // Views fail at the speed of the network while validators disagree about a result.
-        long now = System.nanoTime();
-        Long warned = invalidWarnedNanos.get(leader);
-        String line = "view {}: the proposal of {} is invalid and was nullified: {}";
-        if (warned == null || now - warned >= INVALID_INTERVAL_NANOS) {
-            invalidWarnedNanos.put(leader, now);
-            LOG.warn(line, round, names.of(round.epoch(), leader), reason);
-        } else {
-            LOG.debug(line, round, names.of(round.epoch(), leader), reason);
-        }
+        LOG.atLevel(invalidWarnings.isDue(leader) ? Level.WARN : Level.DEBUG)
+                .log(
+                        "view {}: the proposal of {} is invalid and was nullified: {}",
+                        round,
+                        names.of(round.epoch(), leader),
+                        reason);
     }
 
     @Override

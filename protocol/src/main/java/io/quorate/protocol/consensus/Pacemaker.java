@@ -58,8 +58,10 @@ final class Pacemaker {
         }
     }
 
-    /** Starts the view's timers now instead of after the block interval, since a transaction is pending. While empty
-     * blocks come too fast the leader may wait, so the timers stay as they are. */
+    /**
+     * Starts the view's timers now instead of after the block interval, since a transaction is pending. While empty blocks
+     * come too fast the leader may wait, so the timers stay as they are.
+     */
     void startTimers(Round round, BlockTime now) {
         boolean start = !timersStarted && emptyBlocks.allowsEarlyTimers();
         timersStarted = true;

@@ -32,7 +32,7 @@ import java.util.function.ToLongFunction;
 /**
  * Verifies peers' messages on its own threads and puts the valid ones into the inbox.
  *
- * <p>Members have three pools, so that transactions delay no block, and neither delays a vote.  Their short
+ * <p>Members have three pools, so that transactions delay no block, and neither delays a vote. Their short
  * consensus messages are verified directly on the event loop up to a rate, because that costs less than waking another
  * thread. The public has three pools of its own, so that no member waits for one of its messages. In each
  * {@link WorkerPool} the scopes take turns, weighted by signature checks.

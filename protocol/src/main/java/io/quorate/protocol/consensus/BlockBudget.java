@@ -5,8 +5,10 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,7 +42,25 @@ final class BlockBudget {
     enum StopReason {
         NONE_PENDING,
         BUDGET,
-        APPLICATION
+        APPLICATION;
+
+        /**
+         * The reason for a block that holds some of the chosen transactions.
+         *
+         * <p>The application also omits single transactions, such as those of a member that has had its share of the work.
+         * That does not end the block, or one member could keep every leader's budget from ever growing. So the application
+         * counts as the reason only if it took nothing from the second half of the choice.
+         *
+         * @param full whether the budget ended the choice
+         */
+        static StopReason of(List<Transaction> chosen, List<Transaction> included, boolean full) {
+
+            if (included.size() == chosen.size()) {
+                return full ? BUDGET : NONE_PENDING;
+            }
+            int reached = included.isEmpty() ? 0 : chosen.lastIndexOf(included.get(included.size() - 1)) + 1;
+            return full && 2 * reached > chosen.size() ? BUDGET : APPLICATION;
+        }
     }
 
     /** @param reduced whether it had only a part of the budget, so that its success says nothing about the whole */

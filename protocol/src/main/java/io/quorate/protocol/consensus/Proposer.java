@@ -168,10 +168,9 @@ final class Proposer {
             outcome = application.propose(state, context, chosen);
         }
         Execution execution = (Execution) outcome;
-        BlockBudget.StopReason end = execution.results().size() < chosen.size()
-                ? BlockBudget.StopReason.APPLICATION
-                : choice.full() ? BlockBudget.StopReason.BUDGET : BlockBudget.StopReason.NONE_PENDING;
-        chosen = execution.included(chosen);
+        List<Transaction> included = execution.included(chosen);
+        BlockBudget.StopReason end = BlockBudget.StopReason.of(chosen, included, choice.full());
+        chosen = included;
         if (chosen.isEmpty() && !urgent) {
             return new Plan.Idle();
         }

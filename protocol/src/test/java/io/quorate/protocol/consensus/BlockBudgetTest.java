@@ -2,17 +2,23 @@ package io.quorate.protocol.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The block size a leader aims for follows how quickly its earlier blocks were notarized. */
@@ -58,6 +64,33 @@ class BlockBudgetTest {
         }
         assertThat(budget.transactions()).isEqualTo(MAX_TRANSACTIONS);
         assertThat(budget.bytes()).isEqualTo(1 << 20);
+    }
+
+    @Test
+    void transactionsOfOneMemberThatAreOmittedDoNotKeepTheBudgetFromGrowing() {
+        List<Transaction> chosen =
+                IntStream.range(0, 100).mapToObj(BlockBudgetTest::transaction).toList();
+        List<Transaction> everySecond =
+                IntStream.range(0, 50).mapToObj(i -> chosen.get(2 * i)).toList();
+        int before = budget.transactions();
+
+        propose(BlockBudget.StopReason.of(chosen, chosen.subList(0, 30), true), Outcome.NOTARIZED, 1);
+        assertThat(budget.transactions())
+                .as("after a block that the work limit ended")
+                .isEqualTo(before);
+
+        propose(BlockBudget.StopReason.of(chosen, everySecond, true), Outcome.NOTARIZED, 1);
+        assertThat(budget.transactions()).isGreaterThan(before);
+    }
+
+    private static Transaction transaction(int salt) {
+        return new Transaction.Draft(
+                        new ChainId(Hash.ZERO),
+                        PublicKey.of(new byte[32]),
+                        new Transaction.Salt(0, salt),
+                        new BlockTime(1),
+                        List.of())
+                .signed(Signature.of(new byte[64]));
     }
 
     @Test

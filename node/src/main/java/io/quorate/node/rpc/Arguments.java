@@ -49,12 +49,12 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
         }
         for (Parameter parameter : declared) {
             JsonNode value = values.path(parameter.name());
-            if (value.isMissingNode() && parameter.required()) {
+            boolean absent = value.isMissingNode() || value.isNull();
+            if (absent && parameter.required()) {
                 throw invalid(parameter.name(), "is required");
             }
-            Optional<String> problem = value.isMissingNode() || (value.isNull() && !parameter.required())
-                    ? Optional.empty()
-                    : parameter.jsonSchema().problem(value);
+            Optional<String> problem =
+                    absent ? Optional.empty() : parameter.jsonSchema().problem(value);
             if (problem.isPresent()) {
                 throw invalid(parameter.name(), problem.get());
             }

@@ -9,6 +9,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -46,10 +47,15 @@ public final class RpcFunctions {
                         .toList(),
                 rpc.scope(),
                 arguments -> {
-                    Stream<Object> values = members.stream().map(member -> member.read(arguments.values()));
-                    boolean whole = members.size() < function.getParameterCount();
-                    Object answer = call(
-                            owner, function, (whole ? Stream.concat(values, Stream.of(arguments)) : values).toArray());
+                    List<Object> values = new ArrayList<>();
+                    for (JsonMember member : members) {
+                        // A value may match its schema and still be rejected by its Java type.
+                        values.add(Arguments.valid(member.parameter().name(), () -> member.read(arguments.values())));
+                    }
+                    if (members.size() < function.getParameterCount()) {
+                        values.add(arguments);
+                    }
+                    Object answer = call(owner, function, values.toArray());
                     return answer instanceof CompletableFuture<?> later
                             ? later.thenApply(done -> toJson((RpcAnswer<?>) done, result))
                             : CompletableFuture.completedFuture(toJson(new RpcAnswer.Result<>(answer), result));

@@ -91,6 +91,9 @@ class ModuleRpcTest {
             module.call   | ['counter','']              | TRANSACTION_REFUSED | MALFORMED_OPERATION | the name is empty
             module.call   | ['counter','step']          | TRANSACTION_FAILED  | RESERVED            | the name step is reserved
             module.call   | ['counter','bug']           | TRANSACTION_FAILED  | MODULE_ERROR        | unexpected exception
+            module.call   | ['counter',null]            | INVALID_PARAMS      | ``                  | "call" is required
+            module.query  | ['counter',null]            | INVALID_PARAMS      | ``                  | "query" is required
+            system.identity | {'publicKey':''}          | INVALID_PARAMS      | ``                  | a public key has 1 to
             module.query  | ['counter','none']          | NOT_FOUND           | NO_COUNTER          | there is no counter none
             module.query  | ['counter','']              | INVALID_PARAMS      | MALFORMED_QUERY     | the name is empty
             module.query  | ['counter','bug']           | INTERNAL_ERROR      | MODULE_ERROR        | unexpected exception

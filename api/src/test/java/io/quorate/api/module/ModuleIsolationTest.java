@@ -25,14 +25,12 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,7 +46,7 @@ class ModuleIsolationTest {
 
     /** A call or query is a verb and an argument. */
     private static final String PROBE = """
-                        import com.google.protobuf.Empty;
+            import com.google.protobuf.Empty;
             import com.google.protobuf.StringValue;
             import io.quorate.chain.module.CallContext;
             import io.quorate.chain.module.ChainModule;
@@ -121,13 +119,10 @@ class ModuleIsolationTest {
     @BeforeAll
     static void buildJar() throws IOException {
         Path classes = Files.createDirectory(directory.resolve("classes"));
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "--release", "17", "-d", classes.toString()));
-        arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        arguments.add(Files.writeString(directory.resolve("Probe.java"), PROBE).toString());
-        arguments.add(Files.writeString(directory.resolve("JsonFactory.java"), LIBRARY)
-                .toString());
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
-                .isZero();
+        ModuleSources.compile(
+                classes,
+                Files.writeString(directory.resolve("Probe.java"), PROBE),
+                Files.writeString(directory.resolve("JsonFactory.java"), LIBRARY));
         Files.delete(classes.resolve("Probe$Absent.class"));
         Path services = Files.createDirectories(classes.resolve("META-INF/services"));
         Files.writeString(services.resolve(ChainModule.class.getName()), "Probe");

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,19 +71,7 @@ class ModuleLoadingTest {
 
     @BeforeAll
     static void compile() throws IOException {
-        Path source = Files.writeString(directory.resolve("Tiny.java"), SOURCE);
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                null,
-                                null,
-                                "-proc:none",
-                                "--release",
-                                "17",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                source.toString()))
-                .isZero();
+        ModuleSources.compile(directory, Files.writeString(directory.resolve("Tiny.java"), SOURCE));
 
         byte[] newer = Files.readAllBytes(directory.resolve("Tiny.class"));
         newer[7] = 127; // the major version

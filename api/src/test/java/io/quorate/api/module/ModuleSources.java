@@ -1,0 +1,24 @@
+package io.quorate.api.module;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.tools.ToolProvider;
+
+/** Compiles the modules that tests put into jars. */
+final class ModuleSources {
+    private ModuleSources() {}
+
+    /** Compiles for Java 17 against the class path of the test, and writes the classes into a directory. */
+    static void compile(Path classes, Path... sources) {
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "--release", "17", "-d", classes.toString()));
+        arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        for (Path source : sources) {
+            arguments.add(source.toString());
+        }
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
+                .isZero();
+    }
+}

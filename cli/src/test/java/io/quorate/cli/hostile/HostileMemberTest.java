@@ -12,7 +12,6 @@ import io.quorate.node.cluster.TestMember;
 import io.quorate.node.config.Chains;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.protocol.types.Transaction;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +21,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -34,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The system property {@code hostile.writes} raises that number, and {@code hostile.kinds} selects kinds by a regular
  * expression. The other tests sustain attacks that once succeeded.
  */
-class HostileMemberTest {
+class HostileMemberTest extends AttackFixture {
     private static final int WRITES_PER_KIND = Integer.getInteger("hostile.writes", 1);
     private static final Pattern KINDS = Pattern.compile(System.getProperty("hostile.kinds", ""));
 
@@ -47,13 +45,7 @@ class HostileMemberTest {
     /** Owner requests have a balance of their own, which has this size for a small budget (ledger.md, Storage budget). */
     private static final long GOVERNANCE_BALANCE = 256 * 1024;
 
-    @TempDir
-    Path directory;
-
-    private InProcessCluster cluster;
-    private Attacker attacker;
     private Attacks attacks;
-    private Judge judge;
     private final List<Flood> floods = new ArrayList<>();
 
     @ParameterizedTest
@@ -191,29 +183,13 @@ class HostileMemberTest {
      * outlasts the test, so that neither evidence nor its expulsion takes its key out of the set.
      */
     private void start(Role role, long budget) throws Exception {
-        InProcessCluster.Builder builder = InProcessCluster.in(directory)
-                .validators("alice", "bob", "carol", "dave")
-                .setting("snapshot-interval", "10")
-                .genesis(json -> json.put("maxBlockBytes", BLOCK_BYTES))
-                .genesis(json ->
-                        json.putObject("storageBudget").put("bytes", budget).put("period", "24h"));
+        InProcessCluster.Builder builder = honestValidators(BLOCK_BYTES, budget).setting("snapshot-interval", "10");
         if (role != Role.MEMBER) {
             builder.absentValidator(MALLORY, 10).genesis(json -> json.put("epochDuration", "1h"));
         }
-        cluster = builder.start();
-        attacker = new Attacker(
-                cluster.genesis(),
-                MALLORY,
-                role,
-                QuorateClient.at(cluster.node("dave").rpcUrl()));
+        start(builder, MALLORY, role);
         attacks = Attacks.of(attacker);
-        judge = new Judge(cluster, MALLORY.name());
-        if (role == Role.MEMBER) {
-            cluster.admit(MALLORY, 0);
-        }
-        if (role == Role.EXPELLED) {
-            cluster.expel(MALLORY.name());
-        } else {
+        if (role != Role.EXPELLED) {
             attacker.prepare();
         }
     }
@@ -278,19 +254,9 @@ class HostileMemberTest {
         return balance + balance / 100 + BLOCK_BYTES;
     }
 
-    private void stopFloods() {
+    @AfterEach
+    void stopFloods() {
         floods.forEach(Flood::close);
         floods.clear();
-    }
-
-    @AfterEach
-    void stop() {
-        stopFloods();
-        if (attacker != null) {
-            attacker.close();
-        }
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 }

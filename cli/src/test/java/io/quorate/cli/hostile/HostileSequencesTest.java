@@ -35,42 +35,32 @@ import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Validator;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Attacks that need a sequence of messages, and that once succeeded on running nodes. */
 @Tag("full")
-class HostileSequencesTest {
+class HostileSequencesTest extends AttackFixture {
     private static final TestMember MALLORY = TestMember.of("mallory", 30);
     private static final int BLOCK_BYTES = 1 << 20;
-    private static final long BUDGET = 1L << 30;
-
-    @TempDir
-    Path directory;
-
-    private InProcessCluster cluster;
-    private Attacker attacker;
-    private Judge judge;
+    private static final long SMALL_BUDGET = 256 * 1024;
+    private static final long LARGE_BUDGET = 1L << 30;
 
     @Test
     void honestNodesDoNotRelayTheBodyOfAProposalOverTheLimits() throws Exception {
-        start(Role.VALIDATOR, json -> {});
+        start(Role.VALIDATOR, LARGE_BUDGET);
         Transaction large =
                 signed(new KvOperation.PutValue("mallory/key", Bytes.of(new byte[32_000]), Optional.empty()));
         Proposal proposal = new Forgeries(attacker).proposal(laterRoundOfAttacker(), Collections.nCopies(100, large));
-        try (Link link = connect("alice")) {
+        try (Link link = connect(attacker, "alice")) {
             link.send(Frames.of(new Message.ProposalMessage(proposal, Optional.empty())));
             judge.await("alice has read the proposal", () -> bytesReadBy("alice") > 100L * large.size());
             for (int round = 0; round < 10; round++) {
@@ -82,7 +72,7 @@ class HostileSequencesTest {
 
     @Test
     void aValidatorThatReconnectsDoesNotFillTheLogUnderAnotherName() throws Exception {
-        start(Role.VALIDATOR, json -> {});
+        start(Role.VALIDATOR, LARGE_BUDGET);
         Logger logger = (Logger) LoggerFactory.getLogger("quorate.peers");
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
@@ -118,9 +108,7 @@ class HostileSequencesTest {
     /** The owner spends each sequence number itself, just after the honest node has found the long request authentic. */
     @Test
     void ownerRequestsThatANodeCarriesDoNotUseUpItsMembersBalance() throws Exception {
-        start(
-                Role.MEMBER,
-                json -> json.putObject("storageBudget").put("bytes", 256 * 1024).put("period", "24h"));
+        start(Role.MEMBER, SMALL_BUDGET);
         ClusterNode alice = cluster.node("alice");
         RpcConnection rpc = QuorateClient.at(alice.rpcUrl()).connection();
         OwnerAction.Builder brief = OwnerAction.newBuilder();
@@ -155,7 +143,7 @@ class HostileSequencesTest {
     /** Erin's nodes only listen, as full nodes do that are connected to one validator. */
     @Test
     void aMemberIsNotNamedForWhatOthersHaveRelayedToIt() throws Exception {
-        start(Role.VALIDATOR, json -> {});
+        start(Role.VALIDATOR, LARGE_BUDGET);
         TestMember erin = TestMember.of("erin", 8);
         cluster.admit(erin, 0);
         ClusterNode alice = cluster.node("alice");
@@ -186,35 +174,18 @@ class HostileSequencesTest {
         return HexFormat.of().formatHex(bytes.toByteArray());
     }
 
-    private void start(Role role, Consumer<ObjectNode> genesis) throws Exception {
-        InProcessCluster.Builder builder = InProcessCluster.in(directory)
-                .validators("alice", "bob", "carol", "dave")
-                .genesis(json -> json.put("maxBlockBytes", BLOCK_BYTES).put("epochDuration", "1h"))
-                .genesis(json ->
-                        json.putObject("storageBudget").put("bytes", BUDGET).put("period", "24h"))
-                .genesis(genesis);
+    private void start(Role role, long budget) throws Exception {
+        InProcessCluster.Builder builder =
+                honestValidators(BLOCK_BYTES, budget).genesis(json -> json.put("epochDuration", "1h"));
         if (role == Role.VALIDATOR) {
             builder.absentValidator(MALLORY, 100);
         }
-        cluster = builder.start();
-        attacker = new Attacker(
-                cluster.genesis(),
-                MALLORY,
-                role,
-                QuorateClient.at(cluster.node("dave").rpcUrl()));
-        judge = new Judge(cluster, MALLORY.name());
-        if (role == Role.MEMBER) {
-            cluster.admit(MALLORY, 0);
-        }
+        start(builder, MALLORY, role);
         judge.assertWritesBecomeFinal();
     }
 
     private Transaction signed(Operation... operations) {
         return attacker.sign(MALLORY.operator().signer(), List.of(operations));
-    }
-
-    private Link connect(String node) throws Exception {
-        return connect(attacker, node);
     }
 
     private Link connect(Attacker from, String node) throws Exception {
@@ -249,15 +220,5 @@ class HostileSequencesTest {
         return cluster.node(node).node().peers().stream()
                 .mapToLong(peer -> peer.bytesIn())
                 .sum();
-    }
-
-    @AfterEach
-    void stop() {
-        if (attacker != null) {
-            attacker.close();
-        }
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 }

@@ -147,6 +147,17 @@ public final class Samples {
                 .signed(signature());
     }
 
+    /** A transaction with one operation of this length and a signature of zeros. Equal arguments give the same one. */
+    public static Transaction unsigned(PublicKey sender, long salt, int operationBytes) {
+        return new Transaction.Draft(
+                        new ChainId(Hash.ZERO),
+                        sender,
+                        new Transaction.Salt(0, salt),
+                        new BlockTime(1_000),
+                        List.of(new byte[operationBytes]))
+                .signed(Signature.of(new byte[64]));
+    }
+
     /** A block whose header matches its body. */
     public Block block() {
         List<Transaction> transactions = transactions(6);

@@ -2,15 +2,10 @@ package io.quorate.protocol.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.signature.Signature;
-import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.port.Network;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.Samples;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
@@ -25,25 +20,13 @@ import org.junit.jupiter.api.Test;
 
 /** network.md, Link budgets. */
 class ForwarderTest {
-    private static final ChainId CHAIN = new ChainId(Hash.ZERO);
-    private static final Signer KEY = SignatureSchemes.ed25519().signer(new byte[32]);
+    private static final PublicKey SENDER = PublicKey.of(new byte[32]);
     private static final PeerId BOB = new PeerId("12D3bob");
 
-    private final List<Message.TransactionsMessage> sent = new ArrayList<>();
+    private final RecordingNetwork network = new RecordingNetwork();
     private final Set<TransactionId> settled = new HashSet<>();
     private final Peers peers = new Peers();
-    private final Forwarder forwarder = new Forwarder(peers, new Network() {
-        @Override
-        public void send(PeerId peer, Message message) {
-            sent.add((Message.TransactionsMessage) message);
-        }
-
-        @Override
-        public void broadcast(Message message) {}
-
-        @Override
-        public void penalize(PeerId peer, PeerFault peerFault, String reason) {}
-    });
+    private final Forwarder forwarder = new Forwarder(peers, network);
     private BlockTime now = new BlockTime(1_000_000);
 
     ForwarderTest() {
@@ -51,13 +34,7 @@ class ForwarderTest {
     }
 
     private static Transaction transaction(long salt, int bytes) {
-        return new Transaction.Draft(
-                        CHAIN,
-                        KEY.publicKey(),
-                        new Transaction.Salt(0, salt),
-                        new BlockTime(1_000),
-                        List.of(new byte[bytes]))
-                .signed(Signature.of(new byte[64]));
+        return Samples.unsigned(SENDER, salt, bytes);
     }
 
     private void flushAfter(long millis) {
@@ -76,8 +53,16 @@ class ForwarderTest {
         return flood;
     }
 
+    private List<Message.TransactionsMessage> sent() {
+        return network.messages().stream()
+                .map(Message.TransactionsMessage.class::cast)
+                .toList();
+    }
+
     private List<Transaction> forwarded() {
-        return sent.stream().flatMap(message -> message.transactions().stream()).toList();
+        return sent().stream()
+                .flatMap(message -> message.transactions().stream())
+                .toList();
     }
 
     @Test
@@ -85,7 +70,7 @@ class ForwarderTest {
         List<Transaction> flood = saturate();
 
         for (long millis = 0; forwarded().size() < flood.size(); millis += 10) {
-            long withoutTheLast = sent.subList(0, sent.size() - 1).stream()
+            long withoutTheLast = sent().subList(0, sent().size() - 1).stream()
                     .mapToLong(LinkBudget::cost)
                     .sum();
             assertThat(withoutTheLast).isLessThan(LinkBudget.BURST_BYTES + millis * LinkBudget.BYTES_PER_MILLI);
@@ -104,50 +89,50 @@ class ForwarderTest {
         flushAfter(1_000);
 
         assertThat(forwarded()).hasSize(10_000);
-        assertThat(sent).as("one second's messages and a burst").hasSizeLessThan(1_300);
+        assertThat(sent()).as("one second's messages and a burst").hasSizeLessThan(1_300);
     }
 
     @Test
     void anotherMembersTransactionOvertakesTheBacklog() {
         saturate();
-        sent.clear();
+        network.sent.clear();
         Transaction honest = transaction(-1, 1);
 
         forwarder.add(BOB, honest, "acme");
         flushAfter(200);
 
-        assertThat(sent.get(0).transactions()).contains(honest);
+        assertThat(sent().get(0).transactions()).contains(honest);
     }
 
     @Test
     void aPassLeavesAtOnceAlthoughTheBudgetIsUsedUp() {
         saturate();
-        sent.clear();
+        network.sent.clear();
 
         forwarder.pass(BOB, Round.of(1, 7));
         flushAfter(0);
 
-        assertThat(sent).containsExactly(new Message.TransactionsMessage(Optional.of(Round.of(1, 7)), List.of()));
+        assertThat(sent()).containsExactly(new Message.TransactionsMessage(Optional.of(Round.of(1, 7)), List.of()));
     }
 
     @Test
     void whatHasLeftTheMempoolIsNotSent() {
         saturate().forEach(transaction -> settled.add(transaction.id()));
-        sent.clear();
+        network.sent.clear();
 
         flushAfter(10_000);
 
-        assertThat(sent).isEmpty();
+        assertThat(sent()).isEmpty();
     }
 
     @Test
     void aClockThatIsSetBackNeitherRefillsNorBlocksTheBudget() {
         saturate();
-        sent.clear();
+        network.sent.clear();
 
         flushAfter(-Duration.ofMinutes(10).toMillis());
-        assertThat(sent).isEmpty();
+        assertThat(sent()).isEmpty();
         flushAfter(200);
-        assertThat(sent).isNotEmpty();
+        assertThat(sent()).isNotEmpty();
     }
 }

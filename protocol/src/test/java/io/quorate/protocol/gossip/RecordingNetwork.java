@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A network that records the messages sent and the peers penalized. */
-final class RecordingNetwork implements Network {
-    final List<Sent> sent = new ArrayList<>();
+public final class RecordingNetwork implements Network {
+    public final List<Sent> sent = new ArrayList<>();
 
-    final List<PeerId> penalized = new ArrayList<>();
+    public final List<PeerId> penalized = new ArrayList<>();
 
-    record Sent(PeerId to, Message message) {}
+    public record Sent(PeerId to, Message message) {}
 
     List<Message> messages() {
         return sent.stream().map(Sent::message).toList();

@@ -2,20 +2,14 @@ package io.quorate.protocol.ingress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.codec.SnapshotContent;
-import io.quorate.protocol.port.Network;
+import io.quorate.protocol.gossip.RecordingNetwork;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.Vote;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -26,28 +20,8 @@ class ResponseFilterTest {
     private static final PeerId CHARLIE = new PeerId("12D3charlie");
     private static final Message SMALL = new Message.VoteRequest(Round.of(1, 1));
 
-    private record Charge(PeerId peer, PeerFault peerFault) {}
-
-    private final List<Charge> charges = new ArrayList<>();
-    private final List<Message> sent = new ArrayList<>();
-    private final ResponseFilter filter = new ResponseFilter(new Recording());
-
-    private final class Recording implements Network {
-        @Override
-        public void send(PeerId peer, Message message) {
-            sent.add(message);
-        }
-
-        @Override
-        public void broadcast(Message message) {
-            sent.add(message);
-        }
-
-        @Override
-        public void penalize(PeerId peer, PeerFault peerFault, String reason) {
-            charges.add(new Charge(peer, peerFault));
-        }
-    }
+    private final RecordingNetwork network = new RecordingNetwork();
+    private final ResponseFilter filter = new ResponseFilter(network);
 
     private int accepted(PeerId peer, int messages, Message message) {
         int accepted = 0;
@@ -82,11 +56,11 @@ class ResponseFilterTest {
         assertThat(acceptedBlocks(CHARLIE, 1, 64)).isEqualTo(64);
         assertThat(acceptedBlocks(BOB, 1, 64)).isEqualTo(64);
         assertThat(accepted(BOB, 1, block(70))).isEqualTo(1);
-        assertThat(charges).isEmpty();
-        assertThat(sent).hasSize(3);
+        assertThat(network.penalized).isEmpty();
+        assertThat(network.sent).hasSize(3);
 
         assertThat(filter.admit(BOB, block(1))).isFalse();
-        assertThat(charges).isEmpty();
+        assertThat(network.penalized).isEmpty();
     }
 
     /** Otherwise a peer that claims to be ahead could keep the verifiers busy with made-up blocks. */
@@ -96,7 +70,7 @@ class ResponseFilterTest {
         assertThat(acceptedBlocks(BOB, 65, 100)).isZero();
         assertThat(acceptedBlocks(BOB, 0, 0)).isZero();
         assertThat(accepted(BOB, 10, block(1))).isEqualTo(1);
-        assertThat(charges).as("they may answer an older request").isEmpty();
+        assertThat(network.penalized).as("they may answer an older request").isEmpty();
     }
 
     @Test
@@ -118,19 +92,6 @@ class ResponseFilterTest {
         assertThat(bytes).isGreaterThan(2 * Message.RangeRequest.MAX_BYTES);
     }
 
-    private static Message vote(Round round, int validator) {
-        return new Message.VoteMessage(
-                new Vote(Subject.nullify(round), new ValidatorIndex(validator), Signature.of(new byte[64])));
-    }
-
-    private int acceptedVotes(PeerId peer, int times, Round round) {
-        int accepted = 0;
-        for (int i = 0; i < times; i++) {
-            accepted += accepted(peer, 1, vote(round, i % 100));
-        }
-        return accepted;
-    }
-
     @Test
     void untrustedPeersThatComeAndGoDoNotMakeALateAnswerUnrequested() {
         filter.send(BOB, new Message.RangeRequest(new Height(1), 8));
@@ -139,7 +100,7 @@ class ResponseFilterTest {
         }
 
         assertThat(acceptedBlocks(BOB, 1, 8)).isEqualTo(8);
-        assertThat(charges).isEmpty();
+        assertThat(network.penalized).isEmpty();
     }
 
     @Test
@@ -151,14 +112,14 @@ class ResponseFilterTest {
 
         assertThat(accepted(CHARLIE, 2, request)).isEqualTo(2);
         assertThat(accepted(BOB, 2, reply)).isEqualTo(1);
-        assertThat(charges).isEmpty();
+        assertThat(network.penalized).isEmpty();
     }
 
     @Test
     void aFloodOfUnrequestedBlocksIsDroppedAndIsNoFault() {
         assertThat(accepted(BOB, 100_000, block(1))).isZero();
         assertThat(accepted(BOB, 100_000, SMALL)).isEqualTo(100_000);
-        assertThat(charges).isEmpty();
+        assertThat(network.penalized).isEmpty();
     }
 
     @Test

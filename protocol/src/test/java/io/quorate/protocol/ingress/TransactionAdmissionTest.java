@@ -3,9 +3,9 @@ package io.quorate.protocol.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.Samples;
 import io.quorate.protocol.ingress.CheckedTransactions.State;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Application.Share;
@@ -67,16 +67,6 @@ class TransactionAdmissionTest {
         }
     };
 
-    private static Transaction transaction(long salt, int bytes) {
-        return new Transaction.Draft(
-                        CHAIN,
-                        KEY.publicKey(),
-                        new Transaction.Salt(0, salt),
-                        new BlockTime(1_000),
-                        List.of(new byte[bytes]))
-                .signed(Signature.of(new byte[64]));
-    }
-
     private static Transaction signed() {
         Transaction.Draft draft = new Transaction.Draft(
                 CHAIN, KEY.publicKey(), new Transaction.Salt(0, 0), new BlockTime(1_000), List.of(new byte[1]));
@@ -84,7 +74,7 @@ class TransactionAdmissionTest {
     }
 
     private static Transaction forged() {
-        return transaction(0, 1);
+        return Samples.unsigned(KEY.publicKey(), 0, 1);
     }
 
     private boolean isAdmitted(Transaction transaction) {
@@ -159,10 +149,10 @@ class TransactionAdmissionTest {
         checked.put(signed().id(), "acme", State.ADMITTED);
 
         for (int i = 1; i <= CheckedTransactions.CAPACITY; i++) {
-            checked.put(transaction(i, 1).id(), "mallory", State.WITHHELD);
+            checked.put(Samples.unsigned(KEY.publicKey(), i, 1).id(), "mallory", State.WITHHELD);
         }
 
         assertThat(checked.get(signed().id())).isEqualTo(State.ADMITTED);
-        assertThat(checked.get(transaction(1, 1).id())).isEqualTo(State.NEW);
+        assertThat(checked.get(Samples.unsigned(KEY.publicKey(), 1, 1).id())).isEqualTo(State.NEW);
     }
 }

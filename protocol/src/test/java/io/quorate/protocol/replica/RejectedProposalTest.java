@@ -2,15 +2,11 @@ package io.quorate.protocol.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Timer;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Subject;
-import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -61,18 +57,8 @@ class RejectedProposalTest {
     private Solo leaderThatProposed() {
         Solo solo = new Solo(chain, leader).start();
         solo.step(new Input.Submitted(IntStream.range(0, SUBMITTERS)
-                .mapToObj(number -> Verified.trusted(signedBy(TestChain.signer(100 + number))))
+                .mapToObj(number -> Verified.trusted(chain.transaction(TestChain.signer(100 + number), 0, new byte[1])))
                 .toList()));
         return solo;
-    }
-
-    private Transaction signedBy(Signer sender) {
-        Transaction.Draft draft = new Transaction.Draft(
-                chain.genesis.chain(),
-                sender.publicKey(),
-                new Transaction.Salt(0, 0),
-                new BlockTime(60_000),
-                List.of(new byte[1]));
-        return draft.signed(sender.sign(draft.signingBytes()));
     }
 }

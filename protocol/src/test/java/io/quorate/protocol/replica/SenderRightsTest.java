@@ -74,7 +74,6 @@ class SenderRightsTest {
 
     private Solo replica(int self) {
         Solo solo = new Solo(chain, self);
-
         solo.application = new MembersOnly();
         return solo;
     }
@@ -183,13 +182,7 @@ class SenderRightsTest {
                         chain.vote(leader, Solo.nullifies(1)),
                         chain.vote(leader, Solo.finalizes(1, 0, chain.block(chain.root, 1, 1_000))))
                 .orElseThrow();
-        Transaction accusation = new Transaction.Draft(
-                        chain.genesis.chain(),
-                        ACME.publicKey(),
-                        new Transaction.Salt(0, salt++),
-                        new BlockTime(60_000),
-                        List.of(solo.application.accusation(evidence)))
-                .signed(Signature.of(new byte[64]));
+        Transaction accusation = chain.transaction(ACME, salt++, solo.application.accusation(evidence));
 
         assertThat(filter.refuse(signedBy(ACME), BlockTime.EPOCH).map(Refusal::code))
                 .contains("DISK_FULL");

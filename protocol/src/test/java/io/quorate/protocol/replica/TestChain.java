@@ -108,14 +108,18 @@ final class TestChain {
 
     /** A well-signed transaction of a client; the number makes it differ from others. */
     Transaction transaction(int number) {
-        Signer client = TestChain.signer(100);
+        return transaction(TestChain.signer(100), number, new byte[60_000]);
+    }
+
+    /** A validly signed transaction that expires after the chain's first minute. */
+    Transaction transaction(Signer sender, int salt, byte[] operation) {
         Transaction.Draft draft = new Transaction.Draft(
                 genesis.chain(),
-                client.publicKey(),
-                new Transaction.Salt(0, number),
+                sender.publicKey(),
+                new Transaction.Salt(0, salt),
                 new BlockTime(60_000),
-                List.of(new byte[60_000]));
-        return draft.signed(client.sign(draft.signingBytes()));
+                List.of(operation));
+        return draft.signed(sender.sign(draft.signingBytes()));
     }
 
     Vote vote(int validator, Subject subject) {

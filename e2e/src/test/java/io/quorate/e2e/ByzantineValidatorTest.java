@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -138,15 +139,18 @@ class ByzantineValidatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"flood", "push", "repeat", "replay"})
     void aFloodingValidatorIsNotPenalizedAndFinalityContinues(String character) throws Exception {
-        repeatedOrExaggeratedMessagesAreHarmless(character);
+        assertHarmless(character);
         for (Member member : honest) {
             assertThat(metric(member, "peer_faults_total")).as(member.name()).isZero();
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = "brag")
-    void repeatedOrExaggeratedMessagesAreHarmless(String character) throws Exception {
+    @Test
+    void exaggeratedMessagesAreHarmless() throws Exception {
+        assertHarmless("brag");
+    }
+
+    private void assertHarmless(String character) throws Exception {
         startWithDaveAs(character);
         Await.until(
                 "dave to be connected",

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 
-/** One run of a member's node in a {@link InProcessCluster}, with its RPC server. A restart creates a new instance. Thread-safe. */
+/** One run of a member's node in an {@link InProcessCluster}, with its RPC server. A restart creates a new instance. Thread-safe. */
 public final class ClusterNode {
     private static final Duration TRANSACTION_LIFETIME = Duration.ofMinutes(10);
 

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /**
  * The private keys of a member in a test.
  *
- * @param nodes at least one node key; the member's node in a {@link InProcessCluster} uses the first
+ * @param nodes at least one node key; the member's node in an {@link InProcessCluster} uses the first
  */
 public record TestMember(String name, KeyEntry owner, KeyEntry operator, KeyEntry consensus, List<KeyEntry> nodes) {
     public TestMember {

@@ -17,7 +17,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,7 @@ final class Judge {
     /** Waits for a condition, and fails at once if an honest node bans another meanwhile. */
     void await(String what, BooleanSupplier condition) throws InterruptedException {
         cluster.await(what, () -> {
-            assertNoHonestNodeIsBanned();
+            assertNobodyIsBanned();
             return condition.getAsBoolean();
         });
     }
@@ -85,21 +84,18 @@ final class Judge {
         }
     }
 
-    private void assertNoHonestNodeIsBanned() {
-        List<String> bans = new ArrayList<>();
+    /** Every peer here is a member's node, the attacker's too, so no node may ban any by itself. */
+    private void assertNobodyIsBanned() {
         for (ClusterNode node : cluster.nodes()) {
-            for (ClusterNode other : cluster.nodes()) {
-                node.node()
-                        .banOf(cluster.keys(other.name()).consensus().publicKey())
-                        .ifPresent(ban -> bans.add(node.name() + " has banned " + other.name()));
-            }
+            assertThat(node.metric("peer_bans_total").orElseThrow())
+                    .as("the peers that %s has banned for faults", node.name())
+                    .isZero();
         }
-        assertThat(bans).as("bans between honest nodes").isEmpty();
     }
 
     /** Nodes report faults for a minute, so this must be called at least that often. */
     void assertNoHonestNodeIsPenalized() throws IOException, InterruptedException, RpcErrorException {
-        assertNoHonestNodeIsBanned();
+        assertNobodyIsBanned();
         for (Map.Entry<ClusterNode, QuorateClient> node : clients.entrySet()) {
             Health health = node.getValue().call("consensus.health", Json.object(), Health.class);
             assertThat(health.offenders())

@@ -15,12 +15,13 @@
     <module>crypto</module>
     <module>protocol</module>
     <module>chain</module>
-    <module>ledger</module>
+    <module>modules</module>
     <module>api</module>
     <module>client</module>
     <module>simulator</module>
     <module>testkit</module>
     <module>storage</module>
+    <module>network</module>
     <module>node</module>
     <module>cli</module>
     <module>benchmarks</module>
@@ -134,7 +135,7 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>ledger</artifactId>
+        <artifactId>modules</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -145,6 +146,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>network</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -173,6 +179,13 @@
         <groupId>io.quorate</groupId>
         <artifactId>node</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>network</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>

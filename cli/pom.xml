@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>ledger</artifactId>
+      <artifactId>modules</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -44,6 +44,10 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>network</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -251,6 +255,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>network</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
           <artifactId>node</artifactId>

@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>ledger</artifactId>
+      <artifactId>modules</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -8,7 +8,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.values.KvOperation;
+import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;

@@ -33,12 +33,13 @@ class ArchitectureTest {
     private static final String CHAIN = "io.quorate.chain..";
     private static final String API = "io.quorate.api..";
     private static final String NODE = "io.quorate.node..";
-    private static final String LEDGER = "io.quorate.ledger..";
+    private static final String MODULES = "io.quorate.modules..";
+    private static final String NETWORK = "io.quorate.network..";
     private static final String STORAGE = "io.quorate.storage..";
     private static final String CLIENT = "io.quorate.client..";
     private static final String SIMULATOR = "io.quorate.simulator..";
     private static final String ROOT = "(root)";
-    private static final String[] PURE = {PROTOCOL, CHAIN, LEDGER};
+    private static final String[] PURE = {PROTOCOL, CHAIN, MODULES};
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -58,7 +59,8 @@ class ArchitectureTest {
                         "cli",
                         "client",
                         "crypto",
-                        "ledger",
+                        "modules",
+                        "network",
                         "node",
                         "protocol",
                         "simulator",
@@ -81,8 +83,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void ledgerDependsOnlyOnChainAndBelow() {
-        assertDependsOnlyOn(LEDGER, LEDGER, CHAIN, PROTOCOL, CRYPTO);
+    void theModulesDependOnlyOnChainAndBelow() {
+        assertDependsOnlyOn(MODULES, MODULES, CHAIN, PROTOCOL, CRYPTO);
     }
 
     @Test
@@ -95,12 +97,12 @@ class ArchitectureTest {
                 CRYPTO);
     }
 
-    /** They have no access that a user's module lacks. The root package of ledger assembles and queries them. */
+    /** They have no access that a user's module lacks. The root package of modules assembles and queries them. */
     @Test
     void theBuiltInModulesUseOnlyTheModuleInterface() {
         assertDependsOnlyOn(
-                "io.quorate.ledger.*..",
-                "io.quorate.ledger.*..",
+                "io.quorate.modules.*..",
+                "io.quorate.modules.*..",
                 "io.quorate.chain.module..",
                 "io.quorate.protocol.types..",
                 CRYPTO);
@@ -108,16 +110,16 @@ class ArchitectureTest {
 
     @Test
     void apiDependsOnlyOnThePureModules() {
-        assertDependsOnlyOn(API, API, LEDGER, CHAIN, PROTOCOL, CRYPTO);
+        assertDependsOnlyOn(API, API, MODULES, CHAIN, PROTOCOL, CRYPTO);
     }
 
     @Test
     void theNodeDoesNotDependOnTheClient() {
-        assertDependsOnlyOn(NODE, NODE, STORAGE, API, LEDGER, CHAIN, PROTOCOL, CRYPTO);
+        assertDependsOnlyOn(NODE, NODE, NETWORK, STORAGE, API, MODULES, CHAIN, PROTOCOL, CRYPTO);
     }
 
     @Test
-    void inTheNodeOnlyTheRpcMethodsOfTheBuiltInModulesUseLedger() {
+    void inTheNodeOnlyTheRpcMethodsOfTheBuiltInModulesUseThem() {
         noClasses()
                 .that()
                 .resideInAPackage(NODE)
@@ -125,7 +127,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("io.quorate.node.rpc.builtin..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(LEDGER)
+                .resideInAPackage(MODULES)
                 .check(CLASSES);
     }
 
@@ -135,19 +137,19 @@ class ArchitectureTest {
     }
 
     @Test
+    void theNetworkDependsOnlyOnProtocolCryptoAndTheVersion() {
+        assertDependsOnlyOn(NETWORK, NETWORK, PROTOCOL, CRYPTO, "io.quorate.api.version..");
+    }
+
+    @Test
+    void theNetworkHasLayers() {
+        assertLayers("network", "transport", "memory", "limits", "http p2p");
+    }
+
+    @Test
     void theNodeHasLayers() {
         assertLayers(
-                "node",
-                "transport",
-                "memory",
-                "limits",
-                "http p2p health",
-                "config dashboard",
-                "log metrics snapshot",
-                "signer",
-                "runtime",
-                "rpc",
-                "daemon");
+                "node", "health", "config dashboard", "log metrics snapshot", "signer", "runtime", "rpc", "daemon");
     }
 
     @Test
@@ -181,7 +183,7 @@ class ArchitectureTest {
 
     @Test
     void theClientDependsOnlyOnApiAndBelow() {
-        assertDependsOnlyOn(CLIENT, CLIENT, API, LEDGER, CHAIN, PROTOCOL, CRYPTO);
+        assertDependsOnlyOn(CLIENT, CLIENT, API, MODULES, CHAIN, PROTOCOL, CRYPTO);
     }
 
     /** Verifying a receipt must work without a node, so it must not use the network or files. */
@@ -202,7 +204,7 @@ class ArchitectureTest {
 
     @Test
     void theSimulatorDependsOnlyOnThePureModules() {
-        assertDependsOnlyOn(SIMULATOR, SIMULATOR, LEDGER, CHAIN, PROTOCOL, CRYPTO);
+        assertDependsOnlyOn(SIMULATOR, SIMULATOR, MODULES, CHAIN, PROTOCOL, CRYPTO);
     }
 
     @Test
@@ -236,10 +238,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void chainAndLedgerUseOnlyProtocolsPortsTypesAndVerification() {
+    void chainAndModulesUseOnlyProtocolsPortsTypesAndVerification() {
         classes()
                 .that()
-                .resideInAnyPackage(CHAIN, LEDGER)
+                .resideInAnyPackage(CHAIN, MODULES)
                 .should()
                 .onlyDependOnClassesThat(not(resideInAPackage(PROTOCOL))
                         .or(resideInAnyPackage("io.quorate.protocol.port..", "io.quorate.protocol.types.."))
@@ -314,7 +316,7 @@ class ArchitectureTest {
                 .check(CLASSES);
         noClasses()
                 .that()
-                .resideInAnyPackage(CRYPTO, PROTOCOL, CHAIN, LEDGER, API, STORAGE, SIMULATOR, CLIENT)
+                .resideInAnyPackage(CRYPTO, PROTOCOL, CHAIN, MODULES, API, STORAGE, SIMULATOR, CLIENT)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.netty..", "io.micrometer..", "picocli..")

@@ -3,7 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.network.p2p.identity.PeerIds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

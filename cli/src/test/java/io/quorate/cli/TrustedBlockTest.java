@@ -7,7 +7,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;

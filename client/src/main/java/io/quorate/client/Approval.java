@@ -1,6 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.ledger.LedgerQueries.DecisionView;
+import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.protocol.receipt.Outcome;
 import java.util.Locale;
 

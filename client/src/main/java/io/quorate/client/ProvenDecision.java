@@ -1,8 +1,8 @@
 package io.quorate.client;
 
 import io.quorate.api.receipt.LedgerEntries;
-import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.LedgerQueries.DecisionView;
+import io.quorate.modules.LedgerQueries;
+import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Receipt;

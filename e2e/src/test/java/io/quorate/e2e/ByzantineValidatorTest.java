@@ -7,7 +7,7 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.network.p2p.identity.PeerIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

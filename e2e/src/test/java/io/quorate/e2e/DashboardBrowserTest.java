@@ -7,7 +7,7 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
-import io.quorate.node.http.TestAuthority;
+import io.quorate.network.http.TestAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

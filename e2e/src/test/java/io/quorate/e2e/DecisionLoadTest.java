@@ -14,7 +14,7 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;

@@ -15,7 +15,7 @@ import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Bytes;

@@ -1,7 +1,7 @@
 package io.quorate.e2e;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.network.p2p.identity.PeerIds;
 import java.util.List;
 
 /** A validator of a test network: its keys and ports. */

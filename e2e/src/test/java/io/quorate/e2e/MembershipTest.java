@@ -14,7 +14,7 @@ import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.values.KvOperation;
+import io.quorate.modules.values.KvOperation;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;

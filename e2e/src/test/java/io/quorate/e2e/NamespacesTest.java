@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.network.p2p.identity.PeerIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

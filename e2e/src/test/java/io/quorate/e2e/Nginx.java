@@ -2,7 +2,7 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.config.NodeConfig;
+import io.quorate.network.http.TlsPaths;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 record Nginx(Process process, int port) implements AutoCloseable {
     private static final Path EXAMPLE = Path.of("..", "config", "nginx", "quorate.conf");
 
-    static Nginx start(Path directory, NodeConfig.Tls tls, int nodePort) throws IOException, InterruptedException {
+    static Nginx start(Path directory, TlsPaths tls, int nodePort) throws IOException, InterruptedException {
         Path program = Programs.require("nginx", "apt-get install nginx");
         int port = TestPorts.free();
         String example = Files.readString(EXAMPLE)

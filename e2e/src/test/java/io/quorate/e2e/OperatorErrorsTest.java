@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.config.Chains;
 import io.quorate.node.daemon.Daemon;
-import io.quorate.node.p2p.identity.PeerIds;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.ledger.values.KvOperation;
+import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;

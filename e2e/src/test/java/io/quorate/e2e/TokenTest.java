@@ -3,8 +3,8 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
-import io.quorate.node.config.NodeConfig;
-import io.quorate.node.http.TestAuthority;
+import io.quorate.network.http.TestAuthority;
+import io.quorate.network.http.TlsPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ class TokenTest {
     @Test
     void aNodeServesTlsToCommandsAndBenchAndFollowsARenewal() throws Exception {
         TestAuthority authority = new TestAuthority(directory, "ca");
-        NodeConfig.Tls tls = authority.issue("EC");
+        TlsPaths tls = authority.issue("EC");
         Path token = directory.resolve("bench.token");
         try (DevNode node = DevNode.start(
                 directory,

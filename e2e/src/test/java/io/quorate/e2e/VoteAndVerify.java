@@ -10,7 +10,7 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;

@@ -9,10 +9,10 @@ import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.module.Table;
-import io.quorate.ledger.decisions.Decision;
-import io.quorate.ledger.decisions.Decisions;
-import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.ledger.decisions.Weighting;
+import io.quorate.modules.decisions.Decision;
+import io.quorate.modules.decisions.Decisions;
+import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.decisions.Weighting;
 import java.util.Map;
 
 /** Holds an amount, and pays it out when a decision of the agreed electors says so. */
@@ -94,8 +94,9 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
                 .filter(rules -> rules.ballot().end().isEmpty())
                 .orElseThrow(() -> NOT_AGREED.reject(terms.getDecision()));
         // A member's balance survives a change of its keys. Only its operator keys spend it.
-        String payer =
-                context.isOperator() ? context.member().orElseThrow() : context.sender().toHex();
+        String payer = context.isOperator()
+                ? context.member().orElseThrow()
+                : context.sender().toHex();
         add(context, payer, -terms.getAmount());
         return Hold.newBuilder().setTerms(terms).setPayer(payer).build();
     }

@@ -3,12 +3,12 @@ package example.escrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.chain.module.Operation;
-import io.quorate.ledger.ballots.BallotRule;
-import io.quorate.ledger.decisions.DecisionRules;
-import io.quorate.ledger.decisions.Electorate;
-import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.modules.ballots.BallotRule;
+import io.quorate.modules.decisions.DecisionRules;
+import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.testkit.ModuleCluster;
 import io.quorate.testkit.ModuleTester;

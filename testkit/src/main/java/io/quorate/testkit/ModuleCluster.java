@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.StateReader;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.simulator.Simulation;

@@ -14,7 +14,7 @@ import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;

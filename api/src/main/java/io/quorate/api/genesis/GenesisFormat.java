@@ -8,7 +8,7 @@ import io.quorate.api.text.Durations;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;

@@ -19,7 +19,7 @@ import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.SetParameters;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

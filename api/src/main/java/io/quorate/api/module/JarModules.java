@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.chain.ModuleSource;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ChainModule;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.HashMap;
 import java.util.List;

@@ -78,7 +78,7 @@ class ModuleIsolationTest {
                             case "service" -> "" + ServiceLoader.load(Supplier.class).findFirst().orElseThrow().get();
                             case "class" -> Class.forName(words[1]).getName();
                             case "resource" -> "" + (Probe.class.getResourceAsStream(words[1]) != null);
-                            case "decision" -> "" + io.quorate.ledger.decisions.Decisions.find(context, "a/b");
+                            case "decision" -> "" + io.quorate.modules.decisions.Decisions.find(context, "a/b");
                             case "assert" -> { assert words.length == 0; yield "skipped"; }
                             case "absent" -> Absent.value();
                             case "broken" -> Broken.value;
@@ -210,8 +210,8 @@ class ModuleIsolationTest {
                 "java.sql.Timestamp",
                 "com.google.protobuf.Struct",
                 "io.quorate.chain.module.Table",
-                "io.quorate.ledger.values.StoredValue",
-                "io.quorate.ledger.proto.QuorumProto$Ballot",
+                "io.quorate.modules.values.StoredValue",
+                "io.quorate.modules.proto.QuorumProto$Ballot",
                 "io.quorate.protocol.types.TransactionResult$Ok"
             })
     void theJdkProtobufAndTheInterfacesAreVisible(String name) {
@@ -223,7 +223,7 @@ class ModuleIsolationTest {
             strings = {
                 "com.fasterxml.jackson.databind.ObjectMapper",
                 "io.quorate.chain.Chain",
-                "io.quorate.ledger.Ledger",
+                "io.quorate.modules.Ledger",
                 "io.quorate.protocol.types.Genesis",
                 "io.quorate.api.module.ModuleJar"
             })

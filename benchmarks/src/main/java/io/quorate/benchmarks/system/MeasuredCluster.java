@@ -7,7 +7,7 @@ import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.network.p2p.identity.PeerIds;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

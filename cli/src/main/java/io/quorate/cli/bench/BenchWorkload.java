@@ -2,7 +2,7 @@ package io.quorate.cli.bench;
 
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.values.KvOperation;
+import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;

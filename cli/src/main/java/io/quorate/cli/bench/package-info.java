@@ -12,7 +12,7 @@
  * thread. Load generators use a {@link io.quorate.cli.bench.Timeline}, so that tests run them in virtual time. Latency
  * counts from the scheduled time of sending, so it includes the wait for a free connection.
  *
- * <p>May depend on the ledger's operations, protocol's types, crypto, {@code node.transport}, {@code node.config} for the
+ * <p>May depend on the ledger's operations, protocol's types, crypto, {@code network.transport}, {@code node.config} for the
  * errors of the operator and {@code node.rpc} for its error codes; shares no state with a running node.
  */
 @org.jspecify.annotations.NullMarked

@@ -6,7 +6,7 @@ import io.quorate.api.json.Values;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.PrivateFile;
-import io.quorate.ledger.ballots.Commitment;
+import io.quorate.modules.ballots.Commitment;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;

@@ -11,7 +11,7 @@ import io.quorate.cli.transactions.AccountClient;
 import io.quorate.cli.transactions.SecretBallot;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
-import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;

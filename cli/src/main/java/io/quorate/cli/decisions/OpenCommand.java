@@ -18,7 +18,7 @@ import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.decisions.Electorate;
+import io.quorate.modules.decisions.Electorate;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;

@@ -2,7 +2,7 @@ package io.quorate.cli.genesis;
 
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
-import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.protocol.types.Genesis;
 import java.util.stream.Collectors;
 

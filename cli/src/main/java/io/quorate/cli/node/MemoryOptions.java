@@ -1,8 +1,8 @@
 package io.quorate.cli.node;
 
+import io.quorate.network.memory.MemoryBudget;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.Settings;
-import io.quorate.node.memory.MemoryBudget;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.file.SmallFile;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;

@@ -1,6 +1,6 @@
 package io.quorate.cli.hostile;
 
-import io.quorate.node.p2p.identity.Identity;
+import io.quorate.network.p2p.identity.Identity;
 import java.util.Locale;
 
 /**

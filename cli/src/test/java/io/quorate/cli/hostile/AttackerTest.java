@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.members.Members;
 import io.quorate.client.QuorateClient;
+import io.quorate.network.p2p.connection.FrameKind;
+import io.quorate.network.p2p.identity.Identity;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestMember;
-import io.quorate.node.p2p.connection.FrameKind;
-import io.quorate.node.p2p.identity.Identity;
 import io.quorate.protocol.codec.WireCodec;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.Message;

@@ -1,7 +1,7 @@
 package io.quorate.cli.hostile;
 
-import io.quorate.node.p2p.identity.Identity;
-import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.network.p2p.identity.Identity;
+import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.protocol.types.PeerId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

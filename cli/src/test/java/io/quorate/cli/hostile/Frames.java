@@ -1,8 +1,8 @@
 package io.quorate.cli.hostile;
 
-import io.quorate.node.p2p.connection.Frame;
-import io.quorate.node.p2p.connection.FrameKind;
-import io.quorate.node.p2p.connection.Priority;
+import io.quorate.network.p2p.connection.Frame;
+import io.quorate.network.p2p.connection.FrameKind;
+import io.quorate.network.p2p.connection.Priority;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.codec.WireCodec;
 import io.quorate.protocol.types.Message;

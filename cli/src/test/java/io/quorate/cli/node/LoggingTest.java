@@ -60,7 +60,7 @@ class LoggingTest {
 
         Logging.setLevels(config("info", Map.of("p2p", "trace")));
         assertThat(level("quorate.peers")).isEqualTo(Level.INFO);
-        assertThat(level("io.quorate.node.p2p.Dialer")).isEqualTo(Level.TRACE);
+        assertThat(level("io.quorate.network.p2p.Dialer")).isEqualTo(Level.TRACE);
         assertThat(level("io.netty.handler")).isEqualTo(Level.WARN);
     }
 

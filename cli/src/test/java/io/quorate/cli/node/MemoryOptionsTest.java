@@ -2,7 +2,7 @@ package io.quorate.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.memory.MemoryBudget;
+import io.quorate.network.memory.MemoryBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.ChainFailures;
 import io.quorate.chain.module.FailureReason;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.types.RefusalCode;
 import java.util.HashSet;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.ballots.Commitment;
+import io.quorate.modules.ballots.Commitment;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;

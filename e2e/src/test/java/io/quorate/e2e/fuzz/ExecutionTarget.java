@@ -21,16 +21,16 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.ballots.BallotRule;
-import io.quorate.ledger.ballots.Commitment;
-import io.quorate.ledger.decisions.DecisionRules;
-import io.quorate.ledger.decisions.Electorate;
-import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.modules.Ledger;
+import io.quorate.modules.ballots.BallotRule;
+import io.quorate.modules.ballots.Commitment;
+import io.quorate.modules.decisions.DecisionRules;
+import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.values.KvOperation;
+import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.memory.MemoryState;
@@ -117,7 +117,7 @@ final class ExecutionTarget implements FuzzTarget {
     public List<byte[]> seeds() throws IOException {
         List<byte[]> seeds = new ArrayList<>(List.of(secret("w", expiry), commit("u")));
         for (String line :
-                Files.readAllLines(Path.of("../ledger/src/test/resources/io/quorate/ledger/operations.txt"))) {
+                Files.readAllLines(Path.of("../modules/src/test/resources/io/quorate/modules/operations.txt"))) {
             seeds.add(HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)));
         }
         for (byte[] evidence : GoldenSeeds.of("evidence-*")) {

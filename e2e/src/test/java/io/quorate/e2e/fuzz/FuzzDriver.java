@@ -2,7 +2,7 @@ package io.quorate.e2e.fuzz;
 
 import io.quorate.cli.keys.KeyFilesTarget;
 import io.quorate.client.ReceiptsTarget;
-import io.quorate.node.p2p.discovery.PeersTarget;
+import io.quorate.network.p2p.discovery.PeersTarget;
 import io.quorate.node.rpc.RequestsTarget;
 import io.quorate.node.snapshot.SnapshotFileTarget;
 import io.quorate.node.snapshot.SnapshotTarget;

@@ -15,7 +15,7 @@ import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.values.KvModule;
+import io.quorate.modules.values.KvModule;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;

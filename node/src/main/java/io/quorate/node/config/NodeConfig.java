@@ -3,9 +3,10 @@ package io.quorate.node.config;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.memory.MemoryBudget;
-import io.quorate.node.p2p.discovery.PeerRecord;
-import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.network.http.TlsPaths;
+import io.quorate.network.memory.MemoryBudget;
+import io.quorate.network.p2p.discovery.PeerRecord;
+import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.types.Access;
@@ -164,7 +165,7 @@ public record NodeConfig(
     public record Rpc(
             InetSocketAddress listen,
             int votesPerMinute,
-            Optional<Tls> tls,
+            Optional<TlsPaths> tls,
             boolean behindProxy,
             boolean isPublic,
             List<String> hosts,
@@ -180,9 +181,6 @@ public record NodeConfig(
             return behindProxy || !listen.getAddress().isLoopbackAddress();
         }
     }
-
-    /** The PEM files of the RPC server. */
-    public record Tls(Path certificate, Path key) {}
 
     /**
      * Settings of the metrics server.
@@ -335,7 +333,7 @@ public record NodeConfig(
     }
 
     /** rpc-access.md, TLS: RPC beyond loopback needs TLS, or the word that a proxy provides it. */
-    private static Optional<Tls> tls(Settings settings, List<String> problems) {
+    private static Optional<TlsPaths> tls(Settings settings, List<String> problems) {
         Optional<Path> certificate = settings.find(Setting.RPC_TLS_CERT);
         Optional<Path> key = settings.find(Setting.RPC_TLS_KEY);
         if (certificate.isPresent() != key.isPresent()) {
@@ -347,7 +345,7 @@ public record NodeConfig(
                     + ": RPC beyond loopback needs TLS: give --rpc-tls-cert and --rpc-tls-key, or --rpc-behind-proxy if a"
                     + " proxy provides it");
         }
-        return certificate.flatMap(chain -> key.map(secret -> new Tls(chain, secret)));
+        return certificate.flatMap(chain -> key.map(secret -> new TlsPaths(chain, secret)));
     }
 
     private static void checkPorts(Settings settings, List<String> problems) {

@@ -1,7 +1,7 @@
 package io.quorate.node.config;
 
 import ch.qos.logback.classic.Level;
-import io.quorate.node.memory.MemoryBudget;
+import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.api.text.Nearest;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.memory.MemoryBudget;
+import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,7 +1,7 @@
 package io.quorate.node.config;
 
 import io.quorate.api.text.Nearest;
-import io.quorate.node.memory.MemoryBudget;
+import io.quorate.network.memory.MemoryBudget;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.p2p.identity.Hello;
+import io.quorate.network.p2p.identity.Hello;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;

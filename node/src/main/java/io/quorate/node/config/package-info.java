@@ -8,7 +8,7 @@
  * <p>Invariants: a setting has one name in all layers; values are checked once, when they are read; all problems are
  * reported together, in one {@link io.quorate.node.config.OperatorException}; settings contain no secrets.
  *
- * <p>May depend on {@code crypto}, on {@code protocol.types} and on {@code node.p2p} for addresses.
+ * <p>May depend on {@code crypto}, on {@code protocol.types} and on {@code network.p2p} for addresses.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.config;

@@ -1,7 +1,7 @@
 package io.quorate.node.dashboard;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.node.http.HttpAnswer;
+import io.quorate.network.http.HttpAnswer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

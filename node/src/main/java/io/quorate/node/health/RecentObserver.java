@@ -1,10 +1,10 @@
 package io.quorate.node.health;
 
+import io.quorate.network.memory.BoundedMap;
 import io.quorate.node.health.RecentViews.Arrival;
 import io.quorate.node.health.RecentViews.Entered;
 import io.quorate.node.health.RecentViews.Finalized;
 import io.quorate.node.health.RecentViews.LastVote;
-import io.quorate.node.memory.BoundedMap;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;

@@ -1,8 +1,8 @@
 package io.quorate.node.health;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.memory.BoundedMap;
 import io.quorate.node.health.ValidatorHealth.Connection;
-import io.quorate.node.memory.BoundedMap;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;

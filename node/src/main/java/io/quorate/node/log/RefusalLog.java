@@ -1,6 +1,6 @@
 package io.quorate.node.log;
 
-import io.quorate.node.p2p.FailedConnection;
+import io.quorate.network.p2p.FailedConnection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

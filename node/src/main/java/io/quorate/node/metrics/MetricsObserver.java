@@ -2,8 +2,8 @@ package io.quorate.node.metrics;
 
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.memory.BoundedMap;
 import io.quorate.node.health.ValidatorLabels;
-import io.quorate.node.memory.BoundedMap;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Observer;

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.limits.Lease;
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.limits.Lease;
+import io.quorate.network.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
 
 /** The sender of one request body. */

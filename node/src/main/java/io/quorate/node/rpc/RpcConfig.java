@@ -1,7 +1,7 @@
 package io.quorate.node.rpc;
 
 import io.netty.handler.ssl.SslContext;
-import io.quorate.node.http.HttpLimits;
+import io.quorate.network.http.HttpLimits;
 import io.quorate.node.rpc.access.Tokens;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.limits.Limit;
-import io.quorate.node.limits.LimitTree;
-import io.quorate.node.limits.Rate;
-import io.quorate.node.limits.Resource;
-import io.quorate.node.limits.ResourceScope;
-import io.quorate.node.limits.WorkerPool;
+import io.quorate.network.limits.Limit;
+import io.quorate.network.limits.LimitTree;
+import io.quorate.network.limits.Rate;
+import io.quorate.network.limits.Resource;
+import io.quorate.network.limits.ResourceScope;
+import io.quorate.network.limits.WorkerPool;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;

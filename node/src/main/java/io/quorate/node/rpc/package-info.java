@@ -11,7 +11,7 @@
  * <p>A method is one function with the annotation {@link io.quorate.node.rpc.RpcFunction}, and a record for its result. Argument
  * checks, JSON and documentation all come from their types and {@link io.quorate.api.json.Doc}s. A client's mistake is returned
  * as an {@link io.quorate.node.rpc.RpcError} and never logged. The methods are in {@code node.rpc.methods} and
- * {@code node.rpc.feed}, the server in {@code node.rpc.server}. May depend on {@code node.http}, on {@code node.transport}'s
+ * {@code node.rpc.feed}, the server in {@code node.rpc.server}. May depend on {@code network.http}, on {@code network.transport}'s
  * address ranges, and on the modules below.
  */
 @org.jspecify.annotations.NullMarked

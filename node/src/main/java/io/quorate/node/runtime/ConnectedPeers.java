@@ -2,10 +2,10 @@ package io.quorate.node.runtime;
 
 import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.p2p.PeerInfo;
+import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.ValidatorNames;
-import io.quorate.node.p2p.PeerInfo;
-import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.core.Published;
 import java.util.List;
 import java.util.Optional;

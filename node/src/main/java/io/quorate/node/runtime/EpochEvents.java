@@ -1,9 +1,9 @@
 package io.quorate.node.runtime;
 
 import io.quorate.crypto.keystore.KeystoreException;
+import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.metrics.Instrumentation;
-import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.node.runtime.core.VerifierPool;
 import io.quorate.protocol.ingress.EpochSets;

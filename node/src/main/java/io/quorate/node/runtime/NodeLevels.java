@@ -1,10 +1,10 @@
 package io.quorate.node.runtime;
 
 import io.quorate.chain.ChainQueries;
-import io.quorate.node.limits.LimitTree;
+import io.quorate.network.limits.LimitTree;
+import io.quorate.network.p2p.PeerInfo;
+import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.metrics.Levels;
-import io.quorate.node.p2p.PeerInfo;
-import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.protocol.port.BlockStore;

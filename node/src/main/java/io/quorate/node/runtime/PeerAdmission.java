@@ -1,10 +1,10 @@
 package io.quorate.node.runtime;
 
+import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.admission.AdmissionPolicy;
+import io.quorate.network.p2p.admission.AdmissionPolicy.Mode;
+import io.quorate.network.p2p.admission.Roster;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.p2p.PeerNetwork;
-import io.quorate.node.p2p.admission.AdmissionPolicy;
-import io.quorate.node.p2p.admission.AdmissionPolicy.Mode;
-import io.quorate.node.p2p.admission.Roster;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StateSnapshot;

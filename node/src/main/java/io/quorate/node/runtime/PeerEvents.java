@@ -1,13 +1,13 @@
 package io.quorate.node.runtime;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.p2p.FailedConnection;
+import io.quorate.network.p2p.FaultReport;
+import io.quorate.network.p2p.PeerInfo;
+import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.metrics.NodeMetrics;
-import io.quorate.node.p2p.FailedConnection;
-import io.quorate.node.p2p.FaultReport;
-import io.quorate.node.p2p.PeerInfo;
-import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.node.runtime.core.VerifierPool;

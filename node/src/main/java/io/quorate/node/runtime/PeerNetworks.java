@@ -1,16 +1,16 @@
 package io.quorate.node.runtime;
 
 import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.network.limits.LimitTree;
+import io.quorate.network.p2p.NetworkConfig;
+import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.connection.MessageCodec;
+import io.quorate.network.p2p.identity.Identity;
+import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.limits.LimitTree;
-import io.quorate.node.p2p.NetworkConfig;
-import io.quorate.node.p2p.PeerNetwork;
-import io.quorate.node.p2p.connection.MessageCodec;
-import io.quorate.node.p2p.identity.Identity;
-import io.quorate.node.p2p.identity.Multiaddr;
-import io.quorate.node.p2p.identity.NodeKey;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;

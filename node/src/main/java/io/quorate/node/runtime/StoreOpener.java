@@ -1,9 +1,9 @@
 package io.quorate.node.runtime;
 
+import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.log.PeerLog;
-import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.port.BlockStore;

@@ -1,8 +1,8 @@
 package io.quorate.node.runtime;
 
+import io.quorate.network.p2p.FailedConnection;
+import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.p2p.FailedConnection;
-import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;

@@ -8,7 +8,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.quorate.node.p2p.identity.Tls;
+import io.quorate.network.p2p.identity.Tls;
 import io.quorate.protocol.types.PeerId;
 import java.security.cert.CertificateException;
 

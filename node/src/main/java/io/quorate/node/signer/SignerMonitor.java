@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.node.http.HttpAnswer;
+import io.quorate.network.http.HttpAnswer;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;

@@ -2,9 +2,9 @@ package io.quorate.node.signer;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.quorate.network.p2p.identity.PrintableText;
+import io.quorate.network.transport.Transport;
 import io.quorate.node.health.NodeSigning;
-import io.quorate.node.p2p.identity.PrintableText;
-import io.quorate.node.transport.Transport;
 import io.quorate.protocol.codec.SignerCodec;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerCall;

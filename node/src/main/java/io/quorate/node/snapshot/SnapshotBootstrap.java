@@ -1,11 +1,11 @@
 package io.quorate.node.snapshot;
 
+import io.quorate.network.p2p.FailedConnection;
+import io.quorate.network.p2p.FaultReport;
+import io.quorate.network.p2p.PeerInfo;
+import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.health.LeftBehindText;
-import io.quorate.node.p2p.FailedConnection;
-import io.quorate.node.p2p.FaultReport;
-import io.quorate.node.p2p.PeerInfo;
-import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.ingress.ResponseFilter;
 import io.quorate.protocol.memory.MemoryBlockStore;

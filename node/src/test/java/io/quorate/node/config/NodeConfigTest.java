@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.network.http.TlsPaths;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -212,7 +213,7 @@ class NodeConfigTest {
         NodeConfig.Rpc served = config(
                         Map.of("rpc-external", "true", "rpc-tls-cert", "/cert.pem", "rpc-tls-key", "/key.pem"))
                 .rpc();
-        assertThat(served.tls()).contains(new NodeConfig.Tls(Path.of("/cert.pem"), Path.of("/key.pem")));
+        assertThat(served.tls()).contains(new TlsPaths(Path.of("/cert.pem"), Path.of("/key.pem")));
         assertThat(served.isExposed()).isTrue();
         assertThat(config(Map.of("rpc-behind-proxy", "true")).rpc().isExposed()).isTrue();
     }

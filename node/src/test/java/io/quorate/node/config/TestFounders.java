@@ -6,7 +6,7 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;

@@ -2,7 +2,7 @@ package io.quorate.node.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.rpc.LogCapture;
+import io.quorate.network.LogCapture;
 import org.junit.jupiter.api.Test;
 
 class OpenFilesTest {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.network.LogCapture;
 import io.quorate.node.config.Chains;
-import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;

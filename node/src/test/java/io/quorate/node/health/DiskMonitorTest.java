@@ -2,9 +2,9 @@ package io.quorate.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.network.LogCapture;
 import io.quorate.node.health.DiskHealth.Problem;
 import io.quorate.node.log.DiskLog;
-import io.quorate.node.rpc.LogCapture;
 import io.quorate.storage.blocks.PendingWrite;
 import io.quorate.storage.rocks.DatabaseDamage;
 import java.util.List;

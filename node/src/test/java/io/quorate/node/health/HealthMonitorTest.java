@@ -3,8 +3,8 @@ package io.quorate.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
+import io.quorate.network.LogCapture;
 import io.quorate.node.config.Chains;
-import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.Isolation.Isolated;
 import io.quorate.protocol.mempool.Submitter;

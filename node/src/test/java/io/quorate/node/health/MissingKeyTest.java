@@ -3,7 +3,7 @@ package io.quorate.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.rpc.LogCapture;
+import io.quorate.network.LogCapture;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.PeerId;

@@ -3,7 +3,7 @@ package io.quorate.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.Signature;
-import io.quorate.node.rpc.LogCapture;
+import io.quorate.network.LogCapture;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Round;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.staking.EpochEnd;
+import io.quorate.network.LogCapture;
 import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.health.ValidatorNames;
-import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Epoch;

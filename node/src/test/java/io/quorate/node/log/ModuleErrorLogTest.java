@@ -2,7 +2,7 @@ package io.quorate.node.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.rpc.LogCapture;
+import io.quorate.network.LogCapture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

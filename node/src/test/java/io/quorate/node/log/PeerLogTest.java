@@ -3,8 +3,8 @@ package io.quorate.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import io.quorate.node.p2p.PeerInfo;
-import io.quorate.node.rpc.LogCapture;
+import io.quorate.network.LogCapture;
+import io.quorate.network.p2p.PeerInfo;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package io.quorate.node.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.network.limits.LimitTree;
+import io.quorate.network.limits.Resource;
+import io.quorate.network.limits.ResourceScope;
+import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.health.ValidatorNames;
-import io.quorate.node.limits.LimitTree;
-import io.quorate.node.limits.Resource;
-import io.quorate.node.limits.ResourceScope;
-import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.types.Genesis;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.limits.ResourceScope;
+import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.core.Inbox;
-import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;

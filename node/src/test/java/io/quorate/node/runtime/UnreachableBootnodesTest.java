@@ -3,11 +3,11 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.network.p2p.FailedConnection;
+import io.quorate.network.p2p.FailedConnection.Kind;
+import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.p2p.FailedConnection;
-import io.quorate.node.p2p.FailedConnection.Kind;
-import io.quorate.node.p2p.identity.Multiaddr;
-import io.quorate.node.p2p.identity.PeerIds;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetSocketAddress;
 import java.util.List;

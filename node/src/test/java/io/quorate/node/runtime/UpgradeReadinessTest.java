@@ -20,7 +20,7 @@ import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.protocol.port.Application.BlockContext;

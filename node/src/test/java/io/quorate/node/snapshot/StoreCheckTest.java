@@ -10,7 +10,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;

@@ -12,7 +12,7 @@ import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.modules.LedgerQueries;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Transaction;

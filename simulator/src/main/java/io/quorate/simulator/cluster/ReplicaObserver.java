@@ -2,7 +2,7 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.modules.LedgerQueries;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;

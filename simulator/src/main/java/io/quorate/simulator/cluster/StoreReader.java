@@ -1,6 +1,6 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.modules.LedgerQueries;
 import io.quorate.protocol.types.Height;
 import io.quorate.simulator.check.KeyValueHistory;
 import io.quorate.simulator.time.SeededRandom;

@@ -4,7 +4,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;

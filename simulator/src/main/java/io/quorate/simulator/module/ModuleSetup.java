@@ -5,7 +5,7 @@ import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.StateReader;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;

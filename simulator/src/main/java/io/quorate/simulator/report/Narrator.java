@@ -1,9 +1,9 @@
 package io.quorate.simulator.report;
 
 import io.quorate.chain.module.Operation;
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.values.KvModule;
-import io.quorate.ledger.values.KvOperation;
+import io.quorate.modules.Ledger;
+import io.quorate.modules.values.KvModule;
+import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;

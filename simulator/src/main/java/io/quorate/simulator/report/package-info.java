@@ -1,3 +1,3 @@
-/** Formats runs as text, traces and diagrams. May depend on {@code cluster}, {@code scenario} and {@code ledger}. */
+/** Formats runs as text, traces and diagrams. May depend on {@code cluster}, {@code scenario} and {@code modules}. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.simulator.report;

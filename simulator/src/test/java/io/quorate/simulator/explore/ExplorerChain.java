@@ -2,7 +2,7 @@ package io.quorate.simulator.explore;
 
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Ledger;
+import io.quorate.modules.Ledger;
 import io.quorate.protocol.consensus.LeaderSchedule;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;

@@ -176,10 +176,10 @@ public enum PlantedBug {
             advise("chain.slashing.EvidenceRules$Punishment", "slash", PlantedAdvice.Another.class)),
     COMPARES_NOTHING(
             "a value is written even if the key does not have the expected value",
-            advise("ledger.values.KvModule", "matches", PlantedAdvice.Yes.class)),
+            advise("modules.values.KvModule", "matches", PlantedAdvice.Yes.class)),
     VOTES_COUNT_AGAIN(
             "a second vote of an instance counts",
-            advise("ledger.quorum.VoteRules", "hasVoted", PlantedAdvice.No.class)),
+            advise("modules.quorum.VoteRules", "hasVoted", PlantedAdvice.No.class)),
     SIGNS_WITHOUT_ASKING(
             "a validator signs before others have sent it its earlier votes",
             advise("protocol.replica.StartupGuard", "hasEnoughAnswers", PlantedAdvice.Yes.class)),

@@ -1,4 +1,4 @@
-package io.quorate.node.p2p.discovery;
+package io.quorate.network.p2p.discovery;
 
 import static io.quorate.e2e.fuzz.Oracles.canonical;
 import static io.quorate.e2e.fuzz.Oracles.decoded;
@@ -10,11 +10,11 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.e2e.fuzz.FuzzTarget;
-import io.quorate.node.p2p.identity.Hello;
-import io.quorate.node.p2p.identity.Identity;
-import io.quorate.node.p2p.identity.Multiaddr;
-import io.quorate.node.p2p.identity.NodeKey;
-import io.quorate.node.p2p.identity.Refusal;
+import io.quorate.network.p2p.identity.Hello;
+import io.quorate.network.p2p.identity.Identity;
+import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.network.p2p.identity.NodeKey;
+import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerFault;
 import java.time.Duration;

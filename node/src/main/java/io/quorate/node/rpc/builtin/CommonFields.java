@@ -1,6 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.CallerNames;

@@ -14,7 +14,7 @@ import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.modules.quorum.QuorumFailures;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;

@@ -1,6 +1,6 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.node.memory.MemoryBudget;
+import io.quorate.network.memory.MemoryBudget;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

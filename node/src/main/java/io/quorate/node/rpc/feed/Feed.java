@@ -1,13 +1,13 @@
 package io.quorate.node.rpc.feed;
 
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.node.http.SocketPeer;
-import io.quorate.node.limits.Capacity;
-import io.quorate.node.limits.Lease;
-import io.quorate.node.limits.Limit;
-import io.quorate.node.limits.Rate;
-import io.quorate.node.limits.Resource;
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.http.SocketPeer;
+import io.quorate.network.limits.Capacity;
+import io.quorate.network.limits.Lease;
+import io.quorate.network.limits.Limit;
+import io.quorate.network.limits.Rate;
+import io.quorate.network.limits.Resource;
+import io.quorate.network.limits.ResourceScope;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.runtime.NodeService;

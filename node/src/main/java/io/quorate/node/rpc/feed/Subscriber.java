@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.node.http.SocketPeer;
-import io.quorate.node.limits.Lease;
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.http.SocketPeer;
+import io.quorate.network.limits.Lease;
+import io.quorate.network.limits.ResourceScope;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.access.Rights;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.quorate.node.rpc.feed;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.node.limits.Lease;
+import io.quorate.network.limits.Lease;
 import io.quorate.node.rpc.RpcJson;
 import java.util.List;
 import java.util.stream.IntStream;

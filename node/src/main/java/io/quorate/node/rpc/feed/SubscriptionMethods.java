@@ -7,7 +7,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.limits.Lease;
+import io.quorate.network.limits.Lease;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;

@@ -3,7 +3,7 @@ package io.quorate.node.rpc.methods;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.TransactionStatus;
 import io.quorate.chain.window.TransactionWindow;
-import io.quorate.node.memory.BoundedMap;
+import io.quorate.network.memory.BoundedMap;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;

@@ -1,6 +1,6 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.memory.BoundedMap;
+import io.quorate.network.memory.BoundedMap;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;

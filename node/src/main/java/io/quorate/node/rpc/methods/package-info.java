@@ -8,8 +8,8 @@
  * </pre>
  *
  * <p>No method waits for the replica's thread, and waiting for finality blocks no thread. May depend on {@code node.rpc}, on
- * {@code node.runtime}'s {@code NodeService}, on {@code node.p2p}'s addresses, {@code node.transport}'s address
- * ranges, {@code node.memory}, and on the modules below.
+ * {@code node.runtime}'s {@code NodeService}, on {@code network.p2p}'s addresses, {@code network.transport}'s address
+ * ranges, {@code network.memory}, and on the modules below.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.rpc.methods;

@@ -1,10 +1,10 @@
 package io.quorate.node.rpc.server;
 
-import io.quorate.node.http.SocketLimits;
-import io.quorate.node.http.SocketPeer;
-import io.quorate.node.http.SocketService;
-import io.quorate.node.limits.Lease;
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.http.SocketLimits;
+import io.quorate.network.http.SocketPeer;
+import io.quorate.network.http.SocketService;
+import io.quorate.network.limits.Lease;
+import io.quorate.network.limits.ResourceScope;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;

@@ -7,17 +7,18 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.SslContext;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.version.BuildInfo;
+import io.quorate.network.http.HttpAnswer;
+import io.quorate.network.http.HttpHead;
+import io.quorate.network.http.HttpServer;
+import io.quorate.network.http.HttpService;
+import io.quorate.network.http.SocketService;
+import io.quorate.network.limits.Lease;
+import io.quorate.network.limits.LimitTree;
+import io.quorate.network.limits.Resource;
+import io.quorate.network.limits.ResourceScope;
+import io.quorate.network.transport.Clocks;
 import io.quorate.node.dashboard.Dashboard;
 import io.quorate.node.health.NodeHealth;
-import io.quorate.node.http.HttpAnswer;
-import io.quorate.node.http.HttpHead;
-import io.quorate.node.http.HttpServer;
-import io.quorate.node.http.HttpService;
-import io.quorate.node.http.SocketService;
-import io.quorate.node.limits.Lease;
-import io.quorate.node.limits.LimitTree;
-import io.quorate.node.limits.Resource;
-import io.quorate.node.limits.ResourceScope;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Discovery;
 import io.quorate.node.rpc.JsonRpc;
@@ -35,7 +36,6 @@ import io.quorate.node.rpc.feed.SubscriptionMethods;
 import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.node.transport.Clocks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -74,7 +74,7 @@ public final class RpcServer implements AutoCloseable {
      * Starts the server.
      *
      * @param keys keys that the node signs transactions with
-     * @throws io.quorate.node.http.PortInUseException if the port is in use
+     * @throws io.quorate.network.http.PortInUseException if the port is in use
      * @throws IOException if it cannot listen there for another reason
      */
     public static RpcServer start(RpcConfig config, NodeService node, InstanceKeys keys, Clocks clocks)

@@ -3,10 +3,10 @@ package io.quorate.node.rpc.server;
 import io.netty.handler.ssl.SslContext;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.network.http.ServerCertificate;
+import io.quorate.network.http.TlsPaths;
 import io.quorate.node.config.FileErrors;
-import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.http.ServerCertificate;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,7 @@ public final class TlsFiles implements Supplier<SslContext>, AutoCloseable {
     private static final Duration EXPIRY_NOTICE = Duration.ofDays(7);
     private static final int MAX_BYTES = 64 << 10;
 
-    private final NodeConfig.Tls files;
+    private final TlsPaths files;
     private final InstantSource clock;
     private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "rpc-tls");
@@ -42,7 +42,7 @@ public final class TlsFiles implements Supplier<SslContext>, AutoCloseable {
     private String lastWarning = "";
 
     /** @throws OperatorException if the files cannot be used */
-    public TlsFiles(NodeConfig.Tls files, InstantSource clock) {
+    public TlsFiles(TlsPaths files, InstantSource clock) {
         this.files = files;
         this.clock = clock;
         chainPem = readChain(files);
@@ -93,11 +93,11 @@ public final class TlsFiles implements Supplier<SslContext>, AutoCloseable {
         lastWarning = problem;
     }
 
-    private static String readChain(NodeConfig.Tls files) {
+    private static String readChain(TlsPaths files) {
         return text("--rpc-tls-cert " + files.certificate(), () -> SmallFile.read(files.certificate(), MAX_BYTES));
     }
 
-    private static String readKey(NodeConfig.Tls files) {
+    private static String readKey(TlsPaths files) {
         return text("--rpc-tls-key " + files.key(), () -> PrivateFile.read(files.key(), MAX_BYTES));
     }
 
@@ -105,7 +105,7 @@ public final class TlsFiles implements Supplier<SslContext>, AutoCloseable {
         return new String(FileErrors.explain("cannot read " + name, read), StandardCharsets.US_ASCII);
     }
 
-    private static ServerCertificate parse(NodeConfig.Tls files, String chain, String key) {
+    private static ServerCertificate parse(TlsPaths files, String chain, String key) {
         try {
             return ServerCertificate.parse(chain, key);
         } catch (IllegalArgumentException e) {

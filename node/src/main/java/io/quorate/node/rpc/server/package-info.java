@@ -7,7 +7,7 @@
  * </pre>
  *
  * <p>I/O threads only check request heads; calls run on worker threads. May depend on {@code node.rpc} and its subpackages, on
- * {@code node.http}, {@code node.transport}, {@code node.dashboard}, and {@code node.runtime}'s {@code NodeService}.
+ * {@code network.http}, {@code network.transport}, {@code node.dashboard}, and {@code node.runtime}'s {@code NodeService}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.rpc.server;

@@ -1,7 +1,7 @@
 package io.quorate.node.runtime.core;
 
-import io.quorate.node.limits.Rate;
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.limits.Rate;
+import io.quorate.network.limits.ResourceScope;
 import io.quorate.protocol.ingress.AdmissionMeter;
 import io.quorate.protocol.port.Application.Share;
 

@@ -1,6 +1,6 @@
 package io.quorate.node.runtime.core;
 
-import io.quorate.node.memory.BoundedMap;
+import io.quorate.network.memory.BoundedMap;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;

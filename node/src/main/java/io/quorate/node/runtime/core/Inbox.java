@@ -1,6 +1,6 @@
 package io.quorate.node.runtime.core;
 
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.limits.ResourceScope;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.types.Message;

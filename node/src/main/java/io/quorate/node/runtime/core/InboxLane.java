@@ -1,6 +1,6 @@
 package io.quorate.node.runtime.core;
 
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.limits.ResourceScope;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

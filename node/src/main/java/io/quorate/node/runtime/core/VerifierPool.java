@@ -1,11 +1,11 @@
 package io.quorate.node.runtime.core;
 
-import io.quorate.node.limits.Capacity;
-import io.quorate.node.limits.LimitTree;
-import io.quorate.node.limits.Rate;
-import io.quorate.node.limits.Resource;
-import io.quorate.node.limits.ResourceScope;
-import io.quorate.node.limits.WorkerPool;
+import io.quorate.network.limits.Capacity;
+import io.quorate.network.limits.LimitTree;
+import io.quorate.network.limits.Rate;
+import io.quorate.network.limits.Resource;
+import io.quorate.network.limits.ResourceScope;
+import io.quorate.network.limits.WorkerPool;
 import io.quorate.protocol.ingress.AdmissionMeter;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;

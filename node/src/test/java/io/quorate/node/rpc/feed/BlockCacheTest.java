@@ -2,8 +2,8 @@ package io.quorate.node.rpc.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.network.memory.MemoryBudget;
 import io.quorate.node.EmptyBlocks;
-import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.port.Application.Event;
 import java.util.Collections;
 import java.util.List;

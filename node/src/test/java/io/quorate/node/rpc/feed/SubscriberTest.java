@@ -2,16 +2,16 @@ package io.quorate.node.rpc.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.http.SocketPeer;
-import io.quorate.node.limits.Capacity;
-import io.quorate.node.limits.Limit;
-import io.quorate.node.limits.Rate;
-import io.quorate.node.limits.Resource;
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.http.SocketPeer;
+import io.quorate.network.limits.Capacity;
+import io.quorate.network.limits.Limit;
+import io.quorate.network.limits.Rate;
+import io.quorate.network.limits.Resource;
+import io.quorate.network.limits.ResourceScope;
+import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.transport.Clocks;
 import java.lang.ref.WeakReference;
 import java.time.InstantSource;
 import org.junit.jupiter.api.AfterEach;

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.AccessException;
 import io.quorate.client.Authorities;
 import io.quorate.client.RpcConnection;
-import io.quorate.node.config.NodeConfig;
+import io.quorate.network.http.TestAuthority;
+import io.quorate.network.http.TlsPaths;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.http.TestAuthority;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcHarness;
 import java.net.InetAddress;
@@ -62,7 +62,7 @@ class TlsFilesTest {
     void aRenewedCertificateIsServedOnceBothFilesAreReplaced() throws Exception {
         TestAuthority first = new TestAuthority(directory, "first");
         TestAuthority second = new TestAuthority(directory, "second");
-        NodeConfig.Tls paths = first.issue("EC");
+        TlsPaths paths = first.issue("EC");
         try (TlsFiles files = new TlsFiles(paths, Clock.systemUTC());
                 RpcHarness rpc = serving(files)) {
             assertThat(head(rpc, "localhost", first).has("height")).isTrue();
@@ -126,10 +126,10 @@ class TlsFilesTest {
     void unusableFilesAreRefusedAtTheStartWithoutShowingTheKey() throws Exception {
         TestAuthority authority = new TestAuthority(directory, "ca");
         String otherKey = Files.readString(authority.issue("EC").key());
-        NodeConfig.Tls paths = authority.issue("EC");
+        TlsPaths paths = authority.issue("EC");
 
-        assertRefused(new NodeConfig.Tls(paths.key(), paths.key()), "no PEM block \"CERTIFICATE\"");
-        assertRefused(new NodeConfig.Tls(directory.resolve("none"), paths.key()), "cannot read --rpc-tls-cert");
+        assertRefused(new TlsPaths(paths.key(), paths.key()), "no PEM block \"CERTIFICATE\"");
+        assertRefused(new TlsPaths(directory.resolve("none"), paths.key()), "cannot read --rpc-tls-cert");
         Files.writeString(paths.key(), otherKey);
         assertRefused(paths, "does not belong to the first certificate");
         Files.writeString(paths.key(), otherKey.replace("PRIVATE KEY", "EC PRIVATE KEY"));
@@ -138,7 +138,7 @@ class TlsFilesTest {
         assertRefused(paths, "open to others");
     }
 
-    private static void assertRefused(NodeConfig.Tls paths, String reason) throws Exception {
+    private static void assertRefused(TlsPaths paths, String reason) throws Exception {
         String secretLine = Files.readAllLines(paths.key()).get(1);
         assertThatThrownBy(() -> new TlsFiles(paths, Clock.systemUTC()).close())
                 .isInstanceOf(OperatorException.class)

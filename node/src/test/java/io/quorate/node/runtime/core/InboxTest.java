@@ -2,7 +2,7 @@ package io.quorate.node.runtime.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.limits.ResourceScope;
+import io.quorate.network.limits.ResourceScope;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;

@@ -1,0 +1,130 @@
+package io.quorate.modules.quorum;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.ReadContext;
+import io.quorate.chain.module.StateReader;
+import io.quorate.chain.module.Store;
+import io.quorate.chain.module.WriteContext;
+import io.quorate.modules.decisions.Decision;
+import io.quorate.modules.decisions.QuorumTables;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.proto.QuorumProto.Call;
+import io.quorate.modules.proto.QuorumProto.Query;
+import io.quorate.modules.proto.QuorumProto.Result;
+import io.quorate.modules.proto.QuorumProto.Settings;
+import io.quorate.protocol.types.BlockTime;
+import java.time.Duration;
+import java.util.List;
+
+/** Decisions: instances vote on topics, by open or secret ballot. See ledger.md, Decisions. */
+public final class QuorumModule implements ChainModule<Settings, Call, Result, Query> {
+    public static final String NAME = QuorumTables.MODULE;
+
+    private static final Duration MAX_RETENTION = Duration.ofDays(36_500);
+
+    private static final Settings DEFAULTS = Settings.newBuilder()
+            .setMaxInstances(10_000)
+            .setMaxOpenDecisions(100_000)
+            .setMaxBytes(1L << 30)
+            .setRetentionMillis(Duration.ofDays(7).toMillis())
+            .build();
+
+    public static final ModuleSchema<Settings, Call, Result, Query> SCHEMA = ModuleSchema.of(
+                    NAME,
+                    1,
+                    DEFAULTS,
+                    Call.getDefaultInstance(),
+                    Result.getDefaultInstance(),
+                    Query.getDefaultInstance())
+            .withTables(QuorumTables.all())
+            .withFailures(QuorumFailures.all());
+
+    @Override
+    public ModuleSchema<Settings, Call, Result, Query> schema() {
+        return SCHEMA;
+    }
+
+    @Override
+    public void initialize(Store store, Settings settings) {
+        if (settings.getMaxInstances() < 0 || settings.getMaxOpenDecisions() < 0 || settings.getMaxBytes() < 0) {
+            throw new IllegalArgumentException("a quota must not be negative");
+        }
+        if (settings.getRetentionMillis() < 0 || settings.getRetentionMillis() > MAX_RETENTION.toMillis()) {
+            throw new IllegalArgumentException("the retention is from 0 to " + MAX_RETENTION.toDays() + " days");
+        }
+        VotingWeights.initialize(store, settings.getWeightsList());
+    }
+
+    @Override
+    public void check(Call call) {
+        QuorumOperation.of(call);
+    }
+
+    @Override
+    public void admit(StateReader state, BlockTime time, List<Call> calls) {
+        SecretBallotRules.admitReveals(
+                state,
+                time,
+                calls.stream()
+                        .filter(Call::hasReveal)
+                        .map(call -> call.getReveal().getDecision())
+                        .distinct()
+                        .toList());
+    }
+
+    @Override
+    public Result execute(CallContext context, Call call) {
+        return apply(context, QuorumOperation.of(call)).message();
+    }
+
+    private static QuorumResult apply(CallContext context, QuorumOperation operation) {
+        if (operation instanceof QuorumOperation.RegisterInstance register) {
+            return InstanceRules.register(context, register);
+        } else if (operation instanceof QuorumOperation.CastVote vote) {
+            return VoteRules.cast(context, vote);
+        } else if (operation instanceof QuorumOperation.OpenDecision open) {
+            return OpeningRules.open(context, open);
+        } else if (operation instanceof QuorumOperation.CommitBallot commit) {
+            return SecretBallotRules.commit(context, commit);
+        } else if (operation instanceof QuorumOperation.RevealBallot reveal) {
+            return SecretBallotRules.reveal(context, reveal);
+        }
+        return OpeningRules.prune(context, (QuorumOperation.PruneDecision) operation);
+    }
+
+    @Override
+    public void beginBlock(WriteContext context) {
+        new DecisionUpkeep(context).run();
+    }
+
+    @Override
+    public Message query(ReadContext context, Query request) {
+        return switch (request.getKindCase()) {
+            case DECISION -> describe(OpeningRules.decision(context, request.getDecision()), context.time());
+            case INSTANCE -> instance(context, request.getInstance());
+            case KIND_NOT_SET -> throw new IllegalArgumentException("name a decision or an instance");
+        };
+    }
+
+    private static Message instance(ReadContext context, String id) {
+        VotingInstance voter = InstanceRules.registered(context, id);
+        return context.get(QuorumTables.INSTANCES, id).orElseGet(() -> {
+            QuorumProto.Instance.Builder ofMember =
+                    QuorumProto.Instance.newBuilder().setId(id);
+            voter.key().ifPresent(key -> ofMember.setAccount(ByteString.copyFrom(key.toBytes())));
+            return ofMember.build();
+        });
+    }
+
+    private static Message describe(Decision decision, BlockTime now) {
+        QuorumProto.DecisionState.Builder state = QuorumProto.DecisionState.newBuilder()
+                .setStatus(QuorumProto.Status.valueOf(decision.status(now).name()))
+                .setDecision(decision.toProto());
+        decision.result(now).ifPresent(state::setResult);
+        return state.build();
+    }
+}

@@ -1,0 +1,159 @@
+package io.quorate.modules.quorum;
+
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.Operation;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.ballots.Commitment;
+import io.quorate.modules.decisions.DecisionRules;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.protocol.types.Bytes;
+import java.util.Optional;
+
+/** The calls of the module "quorum" as records. The constructors check the format, and throw {@link IllegalArgumentException}. */
+public sealed interface QuorumOperation extends Operation {
+    /** Maximum length of an instance id, with its member and the slash. */
+    int MAX_INSTANCE_ID_CHARACTERS = 2 * Identifiers.MAX_LENGTH + 1;
+
+    /** Maximum length of a topic, in Unicode characters. */
+    int MAX_TOPIC_CHARACTERS = 128;
+
+    /** Maximum length of a vote's value, in bytes of UTF-8. */
+    int MAX_VOTE_BYTES = 4096;
+
+    /** Binds a guest's instance id to the sender's key. Members register theirs in the module "members". */
+    record RegisterInstance(String instanceId) implements QuorumOperation {
+        public RegisterInstance {
+            Texts.instanceId(instanceId);
+        }
+    }
+
+    /**
+     * Casts the vote of an instance in an open ballot.
+     *
+     * @param totalInstances size of the electorate. If absent, the vote accepts the decision's size, or opens a new
+     *     decision with the default size. The range is checked at execution
+     */
+    record CastVote(String instanceId, String decision, String value, Optional<Integer> totalInstances)
+            implements QuorumOperation {
+        public CastVote {
+            Texts.instanceId(instanceId);
+            Texts.topic(decision);
+            Texts.voteValue(value);
+        }
+    }
+
+    /**
+     * Opens a decision with explicit rules.
+     *
+     * @param decision the topic, which must not have a decision yet
+     */
+    record OpenDecision(String decision, DecisionRules rules) implements QuorumOperation {
+        public OpenDecision {
+            Texts.topic(decision);
+            rules.electorate().instances().forEach(Texts::instanceId);
+        }
+    }
+
+    /**
+     * Commits an instance to a vote in a secret ballot without revealing it.
+     *
+     * @param commitment the result of {@link Commitment#of} for the vote and a nonce
+     */
+    record CommitBallot(String instanceId, String decision, Hash commitment) implements QuorumOperation {
+        public CommitBallot {
+            Texts.instanceId(instanceId);
+            Texts.topic(decision);
+        }
+    }
+
+    /**
+     * Reveals the vote that an instance committed to.
+     *
+     * @param nonce the nonce of the commitment
+     */
+    record RevealBallot(String instanceId, String decision, String value, Bytes nonce) implements QuorumOperation {
+        public RevealBallot {
+            Texts.instanceId(instanceId);
+            Texts.topic(decision);
+            Texts.voteValue(value);
+            Commitment.requireNonce(nonce);
+        }
+    }
+
+    /** Drops the votes of a decision after the retention time and keeps its result. Only the opener may send it. */
+    record PruneDecision(String decision) implements QuorumOperation {
+        public PruneDecision {
+            Texts.topic(decision);
+        }
+    }
+
+    @Override
+    default String module() {
+        return QuorumModule.NAME;
+    }
+
+    @Override
+    default QuorumProto.Call call() {
+        QuorumProto.Call.Builder call = QuorumProto.Call.newBuilder();
+        if (this instanceof RegisterInstance register) {
+            call.getRegisterBuilder().setInstanceId(register.instanceId());
+        } else if (this instanceof CastVote vote) {
+            call.getVoteBuilder()
+                    .setInstanceId(vote.instanceId())
+                    .setDecision(vote.decision())
+                    .setValue(vote.value());
+            vote.totalInstances().ifPresent(call.getVoteBuilder()::setTotalInstances);
+        } else if (this instanceof OpenDecision open) {
+            call.setOpen(open.rules().toProto(open.decision()));
+        } else if (this instanceof CommitBallot commit) {
+            call.getCommitBuilder()
+                    .setInstanceId(commit.instanceId())
+                    .setDecision(commit.decision())
+                    .setCommitment(ByteString.copyFrom(commit.commitment().toBytes()));
+        } else if (this instanceof RevealBallot reveal) {
+            call.getRevealBuilder()
+                    .setInstanceId(reveal.instanceId())
+                    .setDecision(reveal.decision())
+                    .setValue(reveal.value())
+                    .setNonce(ByteString.copyFrom(reveal.nonce().toBytes()));
+        } else if (this instanceof PruneDecision prune) {
+            call.getPruneBuilder().setDecision(prune.decision());
+        }
+        return call.build();
+    }
+
+    /**
+     * The record of a call.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    static QuorumOperation of(QuorumProto.Call call) {
+        QuorumProto.Vote vote = call.getVote();
+        QuorumProto.Commit commit = call.getCommit();
+        QuorumProto.Reveal reveal = call.getReveal();
+        return switch (call.getKindCase()) {
+            case REGISTER -> new RegisterInstance(call.getRegister().getInstanceId());
+            case VOTE ->
+                new CastVote(
+                        vote.getInstanceId(),
+                        vote.getDecision(),
+                        vote.getValue(),
+                        vote.hasTotalInstances() ? Optional.of(vote.getTotalInstances()) : Optional.empty());
+            case OPEN -> new OpenDecision(call.getOpen().getDecision(), DecisionRules.of(call.getOpen()));
+            case COMMIT ->
+                new CommitBallot(
+                        commit.getInstanceId(),
+                        commit.getDecision(),
+                        Hash.of(commit.getCommitment().toByteArray()));
+            case REVEAL ->
+                new RevealBallot(
+                        reveal.getInstanceId(),
+                        reveal.getDecision(),
+                        reveal.getValue(),
+                        Bytes.of(reveal.getNonce().toByteArray()));
+            case PRUNE -> new PruneDecision(call.getPrune().getDecision());
+            case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
+        };
+    }
+}

@@ -1,0 +1,121 @@
+package io.quorate.modules.quorum;
+
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Result;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.modules.decisions.Decision;
+import io.quorate.modules.proto.QuorumProto;
+import java.util.Optional;
+
+/** The results of the module "quorum" as records. */
+public sealed interface QuorumResult extends Result {
+    /**
+     * The instance is bound to the key.
+     *
+     * @param created false if the key had registered the instance before
+     */
+    record Registered(String instanceId, PublicKey publicKey, boolean created) implements QuorumResult {}
+
+    /**
+     * The vote was counted, cast or revealed.
+     *
+     * @param voteCount number of votes on the decision, including this one
+     * @param quorum number of votes that decide it; for a supermajority, the weight that one value needs
+     * @param status status of the decision after this vote
+     * @param finalDecision the result, if this vote made the decision
+     */
+    record Voted(String decision, int voteCount, long quorum, Decision.Status status, Optional<String> finalDecision)
+            implements QuorumResult {
+        /** Whether this vote made the decision. */
+        public boolean quorumReached() {
+            return status == Decision.Status.DECIDED;
+        }
+
+        /** The decision's status, if this vote closed it and no value has won. */
+        public Optional<Decision.Status> closedWithoutResult() {
+            return Optional.of(status).filter(now -> now.isClosed() && !quorumReached());
+        }
+    }
+
+    /**
+     * The decision is open.
+     *
+     * @param totalInstances size of the electorate
+     * @param quorum number of votes that decide it; for a supermajority, the weight that one value needs
+     */
+    record Opened(String decision, int totalInstances, long quorum) implements QuorumResult {}
+
+    /**
+     * The commitment was accepted.
+     *
+     * @param commitCount number of commitments on the decision, including this one
+     */
+    record Committed(String decision, int commitCount) implements QuorumResult {}
+
+    /** The votes of the decision were dropped. */
+    record Pruned(String decision) implements QuorumResult {}
+
+    @Override
+    default String module() {
+        return QuorumModule.NAME;
+    }
+
+    @Override
+    default QuorumProto.Result message() {
+        QuorumProto.Result.Builder result = QuorumProto.Result.newBuilder();
+        if (this instanceof Registered registered) {
+            result.getRegisteredBuilder()
+                    .setInstanceId(registered.instanceId())
+                    .setAccount(ByteString.copyFrom(registered.publicKey().toBytes()))
+                    .setCreated(registered.created());
+        } else if (this instanceof Voted voted) {
+            result.getVotedBuilder()
+                    .setDecision(voted.decision())
+                    .setVoteCount(voted.voteCount())
+                    .setQuorum(voted.quorum())
+                    .setStatus(QuorumProto.Status.valueOf(voted.status().name()));
+            voted.finalDecision().ifPresent(result.getVotedBuilder()::setResult);
+        } else if (this instanceof Opened opened) {
+            result.getOpenedBuilder()
+                    .setDecision(opened.decision())
+                    .setTotalInstances(opened.totalInstances())
+                    .setQuorum(opened.quorum());
+        } else if (this instanceof Committed committed) {
+            result.getCommittedBuilder().setDecision(committed.decision()).setCommitCount(committed.commitCount());
+        } else if (this instanceof Pruned pruned) {
+            result.setPruned(pruned.decision());
+        }
+        return result.build();
+    }
+
+    /**
+     * Reads what {@link #encode} wrote.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    static QuorumResult decode(byte[] encoded) {
+        QuorumProto.Result result = Result.decode(QuorumProto.Result.getDefaultInstance(), encoded);
+        QuorumProto.Result.Registered registered = result.getRegistered();
+        QuorumProto.Result.Voted voted = result.getVoted();
+        QuorumProto.Result.Opened opened = result.getOpened();
+        QuorumProto.Result.Committed committed = result.getCommitted();
+        return switch (result.getKindCase()) {
+            case REGISTERED ->
+                new Registered(
+                        registered.getInstanceId(),
+                        PublicKey.of(registered.getAccount().toByteArray()),
+                        registered.getCreated());
+            case VOTED ->
+                new Voted(
+                        voted.getDecision(),
+                        voted.getVoteCount(),
+                        voted.getQuorum(),
+                        Decision.Status.valueOf(voted.getStatus().name()),
+                        voted.hasResult() ? Optional.of(voted.getResult()) : Optional.empty());
+            case OPENED -> new Opened(opened.getDecision(), opened.getTotalInstances(), opened.getQuorum());
+            case COMMITTED -> new Committed(committed.getDecision(), committed.getCommitCount());
+            case PRUNED -> new Pruned(result.getPruned());
+            case KIND_NOT_SET -> throw new IllegalArgumentException("the result is empty");
+        };
+    }
+}

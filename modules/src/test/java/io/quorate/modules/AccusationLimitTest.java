@@ -1,0 +1,60 @@
+package io.quorate.modules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.chain.Chain;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Evidence.ConflictingVotes;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.Vote;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A block may contain only a few transactions with evidence, because forged evidence costs every replica signature
+ * checks and its sender nothing.
+ */
+class AccusationLimitTest {
+    private final StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+
+    private Evidence forged() {
+        ConflictingVotes good = (ConflictingVotes) chain.equivocation("d", new Epoch(1), 7);
+        return new ConflictingVotes(
+                good.first(), new Vote(good.second().subject(), good.validator(), Signature.of(new byte[64])));
+    }
+
+    private List<Transaction> accusations(int count) {
+        Evidence evidence = forged();
+        return IntStream.range(0, count)
+                .mapToObj(i -> chain.transaction(StakingChain.account("a"), new SubmitEvidence(evidence)))
+                .toList();
+    }
+
+    @Test
+    void aBlockWithTheMaximumNumberOfAccusationsIsValid() {
+        assertThat(chain.block(false, accusations(Application.MAX_ACCUSATIONS))).hasSize(Application.MAX_ACCUSATIONS);
+    }
+
+    @Test
+    void aBlockWithMoreAccusationsIsInvalid() {
+        assertThat(chain.outcome(accusations(Application.MAX_ACCUSATIONS + 1)))
+                .isInstanceOfSatisfying(
+                        Application.Outcome.Invalid.class,
+                        it -> assertThat(it.refusal().code()).isEqualTo(Chain.TOO_MANY_ACCUSATIONS));
+    }
+
+    @Test
+    void evidenceBesideOtherOperationsDoesNotCountAsAccusation() {
+        Transaction mixed = chain.transaction(StakingChain.account("a"), new Leave(), new SubmitEvidence(forged()));
+        assertThat(chain.ledger().isAccusation(mixed)).isFalse();
+        assertThat(chain.ledger().isAccusation(chain.transaction(StakingChain.account("a"), new Leave())))
+                .isFalse();
+        assertThat(chain.ledger().isAccusation(accusations(1).get(0))).isTrue();
+    }
+}

@@ -1,0 +1,243 @@
+package io.quorate.modules;
+
+import static io.quorate.modules.LedgerTestChain.ANNA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.chain.Chain;
+import io.quorate.chain.staking.Production;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.Space;
+import io.quorate.chain.window.TransactionWindow;
+import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Application.Outcome;
+import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.MerkleState;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorIndex;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** ledger.md, Transactions: a transaction executes at most once, and only up to its expiry. */
+class AtMostOnceTest {
+    private static final RegisterInstance OPERATION = new RegisterInstance("i");
+    private static final Duration MINUTE = LedgerTestChain.MINUTE;
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final LedgerTestChain chain = LedgerTestChain.fresh();
+
+    @Test
+    void aTransactionExecutesOnce() {
+        Transaction transaction = chain.transaction(ANNA, OPERATION);
+        chain.block(transaction);
+
+        assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
+        assertThat(invalid(chain.time(), List.of(transaction))).isEqualTo(Chain.ALREADY_KNOWN);
+    }
+
+    @Test
+    void aFailedTransactionIsNotExecutedAgain() {
+        Transaction transaction = chain.transaction(ANNA, new KvOperation.DeleteValue("missing", Optional.empty()));
+        chain.block(transaction);
+
+        assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
+    }
+
+    @Test
+    void aBlockWithADuplicateTransactionIsInvalid() {
+        Transaction transaction = chain.transaction(ANNA, OPERATION);
+
+        assertThat(invalid(chain.time(), List.of(transaction, transaction))).isEqualTo(Chain.ALREADY_KNOWN);
+        assertThat(chain.ledger().refuse(chain.state(), chain.time(), transaction))
+                .isEmpty();
+    }
+
+    @Test
+    void aTransactionExecutesUpToItsExpiry() {
+        Transaction transaction = chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION);
+        BlockTime expiry = transaction.expiry();
+        BlockTime later = expiry.plus(Duration.ofMillis(1));
+
+        assertThat(chain.ledger().refuse(chain.state(), expiry, transaction)).isEmpty();
+        assertThat(refusal(later, transaction)).isEqualTo(Chain.EXPIRED);
+        assertThat(invalid(later, List.of(transaction))).isEqualTo(Chain.EXPIRED);
+        chain.block(expiry, List.of(transaction));
+    }
+
+    @Test
+    void anExpiryIsAtMostAnHourAhead() {
+        Transaction hour = chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION);
+        Transaction longer = chain.transaction(ANNA, hour.expiry().plus(Duration.ofMillis(1)), OPERATION);
+        Transaction never = chain.transaction(ANNA, new BlockTime(Long.MAX_VALUE), OPERATION);
+
+        assertThat(chain.ledger().refuse(chain.state(), chain.time(), hour)).isEmpty();
+        assertThat(refusal(chain.time(), longer)).isEqualTo(Chain.EXPIRY_TOO_FAR);
+        assertThat(refusal(chain.time(), never)).isEqualTo(Chain.EXPIRY_TOO_FAR);
+        assertThat(invalid(chain.time(), List.of(longer))).isEqualTo(Chain.EXPIRY_TOO_FAR);
+    }
+
+    @Test
+    void anIdStaysKnownUntilItsExpiryHoweverManyBlocksPass() {
+        Transaction transaction = chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION);
+        chain.block(transaction);
+        while (chain.time().plus(Duration.ofMinutes(5)).compareTo(transaction.expiry()) <= 0) {
+            BlockTime next = chain.time().plus(Duration.ofMinutes(5));
+            chain.block(next, List.of(chain.transaction(ANNA, next, OPERATION)));
+            assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
+        }
+        assertThat(refusal(transaction.expiry(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
+    }
+
+    @Test
+    void expiredTransactionsAreRemovedFromTheState() {
+        PutValue put = new PutValue("k", Bytes.ofText("v"), Optional.empty());
+        chain.succeed(ANNA, put);
+        expireAll();
+        int atRest = provenEntries();
+
+        int most = 0;
+        int known = 0;
+        for (int block = 0; block < 300; block++) {
+            List<Transaction> transactions = new ArrayList<>();
+            for (int i = 0; i < 5; i++) {
+                transactions.add(chain.transaction(ANNA, chain.time().plus(MINUTE), put));
+            }
+            chain.block(chain.time().plus(MINUTE), transactions);
+            most = Math.max(most, provenEntries());
+            known = Math.max(known, chain.known());
+        }
+        assertThat(known).isLessThanOrEqualTo(2 * 5);
+        int leaves = 70 + 2;
+        assertThat(most).as("one leaf per block").isLessThan(atRest + leaves + known + 1);
+
+        expireAll();
+        assertThat(provenEntries()).isEqualTo(atRest);
+    }
+
+    /** Lets more time pass than any entry of the window is kept. */
+    private void expireAll() {
+        BlockTime until = chain.time().plus(HOUR.multipliedBy(2));
+        while (until.isAfter(chain.time())) {
+            chain.block(chain.time().plus(MINUTE.multipliedBy(10)), List.of());
+        }
+    }
+
+    @Test
+    void aLongExpiryDelaysTheRemovalOfLaterTransactions() {
+        BlockTime hour = chain.time().plus(HOUR);
+        chain.block(chain.transaction(ANNA, hour, OPERATION));
+        List<Transaction> later = new ArrayList<>();
+        for (int block = 0; block < 50; block++) {
+            Transaction transaction = chain.transaction(ANNA, OPERATION);
+            chain.block(transaction);
+            later.add(transaction);
+        }
+        assertThat(chain.known()).isEqualTo(51);
+
+        chain.block(hour.plus(Duration.ofMillis(1)), List.of());
+        assertThat(chain.known()).isZero();
+        later.forEach(
+                transaction -> assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.EXPIRED));
+    }
+
+    @Test
+    void eachBlockRetiresABoundedNumberOfIds() {
+        int inBlock = 1500;
+        for (int block = 0; block < 8; block++) {
+            List<Transaction> transactions = new ArrayList<>();
+            for (int i = 0; i < inBlock; i++) {
+                transactions.add(chain.transaction(ANNA, chain.time().plus(MINUTE), OPERATION));
+            }
+            chain.block(chain.time().plus(Duration.ofSeconds(1)), transactions);
+        }
+        BlockTime later = chain.time().plus(HOUR);
+        List<Integer> dropped = new ArrayList<>();
+        while (chain.known() > 0) {
+            int before = chain.known();
+            chain.block(later, List.of());
+            dropped.add(before - chain.known());
+        }
+
+        assertThat(dropped).as("leaves of 1,500 until 4,096 are reached").containsExactly(4500, 4500, 3000);
+    }
+
+    @Test
+    void anEmptyBlockChangesOnlyTheBlockCountOfItsProposer() {
+        chain.succeed(ANNA, OPERATION);
+        chain.block(chain.time().plus(HOUR), List.of());
+        MerkleState before = chain.copyOfState();
+
+        chain.block();
+
+        Overlay counted = new Overlay(before);
+        Production.count(counted, new Epoch(1), new ValidatorIndex(0));
+        assertThat(StateChanges.of(before, counted.changes()).over(before).root())
+                .isEqualTo(chain.root());
+    }
+
+    @Test
+    void aNodeWithAnUnreadableIndexAdmitsNothingButJudgesBlocksAsOthersDo() {
+        Transaction executed = chain.transaction(ANNA, OPERATION);
+        chain.block(executed);
+        ReadableState damaged = key -> {
+            if (Space.KNOWN_TRANSACTION.isOf(key)) {
+                throw new StorageException("bad sector");
+            }
+            return chain.state().get(key);
+        };
+
+        MerkleState state = MerkleState.of(damaged, chain.state().readTree(tree -> tree));
+        Transaction fresh = chain.transaction(ANNA, OPERATION);
+
+        assertThat(chain.ledger().refuse(state, chain.time(), fresh).map(Refusal::message))
+                .hasValueSatisfying(message -> assertThat(message).contains("another node"));
+        assertThat(chain.ledger().execute(state, chain.context(chain.time()), List.of(fresh)))
+                .isInstanceOf(Application.Execution.class);
+        assertThat(chain.ledger().execute(state, chain.context(chain.time()), List.of(fresh, executed)))
+                .isInstanceOfSatisfying(
+                        Application.Outcome.Invalid.class,
+                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Chain.ALREADY_KNOWN));
+    }
+
+    /** A pruning store drops it from the index. If it were not listed, a client would be told that it never executed. */
+    @Test
+    void anExpiredTransactionIsListedWhileALaterExpiryHoldsBackItsLeaf() {
+        Transaction brief = chain.transaction(ANNA, chain.time().plus(MINUTE), OPERATION);
+        chain.block(chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION), brief);
+        chain.block(chain.time().plus(MINUTE.multipliedBy(2)), List.of());
+
+        assertThat(TransactionWindow.findListed(chain.state(), Set.of(brief.id())))
+                .contains(brief.id());
+    }
+
+    private String refusal(BlockTime time, Transaction transaction) {
+        return chain.ledger()
+                .refuse(chain.state(), time, transaction)
+                .map(Refusal::code)
+                .orElse("none");
+    }
+
+    private String invalid(BlockTime time, List<Transaction> transactions) {
+        Outcome outcome = chain.tryBlock(time, transactions);
+        return outcome instanceof Outcome.Invalid invalid ? invalid.refusal().code() : "valid";
+    }
+
+    /** The store prunes the index: see its {@code RemovalTest}. */
+    private int provenEntries() {
+        return (int)
+                chain.entries().keySet().stream().filter(StateKey::isProven).count();
+    }
+}

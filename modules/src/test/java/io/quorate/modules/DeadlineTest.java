@@ -1,0 +1,261 @@
+package io.quorate.modules;
+
+import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.Poll.listed;
+import static io.quorate.modules.Poll.rules;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.chain.module.Operation;
+import io.quorate.modules.ballots.BallotRule;
+import io.quorate.modules.decisions.Decision.Closing;
+import io.quorate.modules.decisions.Decision.Status;
+import io.quorate.modules.decisions.DecisionRules;
+import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.quorum.QuorumEvents;
+import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
+import io.quorate.modules.quorum.QuorumResult;
+import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Transaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** ledger.md, Decisions: deadlines. */
+class DeadlineTest {
+    /** The number of decisions that a block closes at most. */
+    private static final int CLOSINGS = 100;
+
+    private static final Electorate THREE = listed("a", "b", "c");
+
+    @Test
+    void votesCountOnlyBeforeTheDeadline() {
+        Poll poll = Poll.of("a", "b", "c");
+        poll.open(rules(THREE, QuorumKind.PLURALITY, poll.until(100)));
+
+        poll.then(99).vote("a=soup");
+        poll.then(100);
+        assertThat(poll.refusedVote("b", "soup")).isEqualTo(FailureCode.DECISION_CLOSED);
+        assertThat(poll.view().status()).isEqualTo(Status.EXPIRED);
+        assertThat(poll.view().result()).isEmpty();
+        assertThat(poll.view().votes()).hasSize(1);
+    }
+
+    @Test
+    void aResultIsNotChangedByTheDeadline() {
+        Poll poll = Poll.of("a", "b", "c");
+        poll.open(rules(THREE, QuorumKind.PLURALITY, poll.until(100)));
+        poll.vote("a=soup b=stew");
+
+        poll.then(100).chain.block();
+        assertThat(poll.view().status()).isEqualTo(Status.DECIDED);
+        assertThat(poll.view().result()).contains("soup");
+        assertThat(poll.chain.events(QuorumEvents.DECISION_CLOSED)).isEmpty();
+    }
+
+    @Test
+    void anUndecidedSupermajorityExpires() {
+        Poll poll = Poll.of("a", "b", "c");
+        poll.open(rules(THREE, QuorumKind.SUPERMAJORITY, poll.until(100)));
+        poll.vote("a=soup b=stew");
+
+        poll.then(100).chain.block();
+        assertThat(poll.view().status()).isEqualTo(Status.EXPIRED);
+    }
+
+    /** Deadlines are evaluated when a decision is read. */
+    @Test
+    void aQueryShowsTheExpiryBeforeABlockRecordsIt() {
+        Poll poll = Poll.of("a", "b", "c");
+        poll.open(rules(THREE, QuorumKind.PLURALITY, poll.until(100)));
+
+        assertThat(poll.viewAt(99).status()).isEqualTo(Status.OPEN);
+        assertThat(poll.viewAt(100).status()).isEqualTo(Status.EXPIRED);
+        assertThat(poll.viewAt(100).closing()).isEmpty();
+        assertThat(poll.chain
+                        .queries()
+                        .latestDecisions(poll.at(100), 0, 1)
+                        .get(0)
+                        .status())
+                .isEqualTo(Status.EXPIRED);
+    }
+
+    @Test
+    void theFirstBlockAfterTheDeadlineClosesTheDecision() {
+        Poll poll = Poll.of("a", "b", "c");
+        poll.open(rules(THREE, QuorumKind.PLURALITY, poll.until(100)));
+
+        poll.then(250).chain.block();
+
+        assertThat(poll.view().closing()).contains(new Closing(Status.EXPIRED, poll.chain.height(), poll.at(250)));
+        assertThat(poll.chain.events(QuorumEvents.DECISION_CLOSED))
+                .containsExactly(new Event(
+                        QuorumEvents.DECISION_CLOSED,
+                        new TreeMap<>(
+                                Map.of("decision", "lunch", "status", "EXPIRED", "voteCount", "0", "quorum", "2"))));
+        assertThat(poll.chain.queries().usage(ANNA).openDecisions()).isZero();
+    }
+
+    @Test
+    void aDeadlineMustBeAfterTheTimeOfTheOpeningBlock() {
+        Poll poll = Poll.of("a", "b", "c");
+
+        for (BallotRule passed :
+                List.of(poll.until(99), poll.until(100), poll.secret(99, 200), poll.secret(100, 200))) {
+            Poll fresh = Poll.of("a", "b", "c");
+            assertThat(fresh.then(100).refusedOpen(rules(THREE, QuorumKind.PLURALITY, passed)))
+                    .isEqualTo(FailureCode.DEADLINE_PASSED);
+        }
+        poll.then(100).open(rules(THREE, QuorumKind.PLURALITY, poll.until(101)));
+    }
+
+    /**
+     * A block records at most 100 closings and emits their events. Queries and votes treat the others as closed, too.
+     */
+    @Test
+    void aBlockRecordsAtMostAHundredClosings() {
+        LedgerTestChain chain = LedgerTestChain.fresh();
+        chain.succeed(ANNA, new QuorumOperation.RegisterInstance("late"));
+        int decisions = 2 * CLOSINGS + 1;
+        openUntil(chain, "t", decisions, 1_000);
+
+        chain.nextAt(chain.time().plus(Duration.ofSeconds(2_000)));
+        Operation touch = new QuorumOperation.CastVote("late", "t" + (decisions - 1), "v", Optional.empty());
+        assertThat(chain.fail(ANNA, touch)).as("the last of them").isEqualTo(FailureCode.DECISION_CLOSED);
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS);
+        assertThat(chain.queries().usage(ANNA).openDecisions()).isEqualTo(decisions - CLOSINGS);
+        assertThat(chain.decision("t" + (decisions - 1)).orElseThrow().status()).isEqualTo(Status.EXPIRED);
+        chain.block();
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(2 * CLOSINGS);
+        chain.block();
+        chain.block();
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED))
+                .extracting(event -> event.fields().get("decision"))
+                .as("each once, in their order")
+                .containsExactlyElementsOf(names("t", decisions));
+        assertThat(chain.queries().usage(ANNA).openDecisions()).isZero();
+    }
+
+    /**
+     * The opener may prune an overdue decision before a block has closed it. The pruning closes it, and emits the event
+     * once.
+     */
+    @Test
+    void anOverdueDecisionIsClosedByItsPruning() {
+        LedgerTestChain chain =
+                new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 20, Duration.ofSeconds(1_000), List.of()));
+        BlockTime start = chain.time();
+        int decisions = CLOSINGS + 2;
+        openUntil(chain, "t", decisions, 1_000);
+        Operation last = new QuorumOperation.PruneDecision("t" + (decisions - 1));
+
+        chain.nextAt(start.plus(Duration.ofSeconds(1_000 + 1_000)));
+        assertThat(chain.succeed(ANNA, last)).isEqualTo(new QuorumResult.Pruned("t" + (decisions - 1)));
+        assertThat(chain.decision("t" + (decisions - 1)).orElseThrow().closing())
+                .contains(new Closing(Status.EXPIRED, chain.height(), chain.time()));
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS + 1);
+        assertThat(chain.queries().usage(ANNA).openDecisions()).isEqualTo(1);
+        chain.block();
+        chain.block();
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED))
+                .extracting(event -> event.fields().get("decision"))
+                .as("each once")
+                .containsExactlyInAnyOrderElementsOf(names("t", decisions));
+        assertThat(chain.queries().usage(ANNA).openDecisions()).isZero();
+    }
+
+    /** A decision that a block closes late can be pruned at the same time as the others. */
+    @Test
+    void theRetentionRunsFromTheDeadline() {
+        LedgerTestChain chain =
+                new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 20, Duration.ofSeconds(50), List.of()));
+        BlockTime start = chain.time();
+        openUntil(chain, "t", CLOSINGS + 1, 100);
+        Operation first = new QuorumOperation.PruneDecision("t0");
+        Operation last = new QuorumOperation.PruneDecision("t" + CLOSINGS);
+
+        chain.nextAt(start.plus(Duration.ofSeconds(149)));
+        assertThat(chain.fail(ANNA, first)).isEqualTo(FailureCode.TOO_EARLY);
+        chain.nextAt(start.plus(Duration.ofSeconds(150)));
+        chain.succeed(ANNA, first, last);
+    }
+
+    /** If a transaction fails after a pruning, the decision is closed later by a block. */
+    @Test
+    void aFailedPruningDoesNotCloseTheDecision() {
+        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 20, Duration.ZERO, List.of()));
+        int decisions = CLOSINGS + 1;
+        openUntil(chain, "t", decisions, 100);
+        Operation prune = new QuorumOperation.PruneDecision("t" + (decisions - 1));
+
+        chain.nextAt(chain.time().plus(Duration.ofSeconds(200)));
+        assertThat(chain.fail(ANNA, prune, prune)).isEqualTo(FailureCode.ALREADY_PRUNED);
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS);
+        chain.succeed(ANNA, prune);
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(decisions);
+        assertThat(chain.queries().usage(ANNA).openDecisions()).isZero();
+    }
+
+    @Test
+    void decidedDecisionsDoNotCountTowardsTheHundred() {
+        LedgerTestChain chain = LedgerTestChain.fresh();
+        chain.succeed(ANNA, new QuorumOperation.RegisterInstance("a"));
+        openUntil(chain, "decided", 1_500, 1_000);
+        openUntil(chain, "open", 70, 1_000);
+        for (int from = 0; from < 1_500; from += 250) {
+            List<Operation> votes = new ArrayList<>();
+            for (String topic : names("decided", 1_500).subList(from, from + 250)) {
+                votes.add(new QuorumOperation.CastVote("a", topic, "v", Optional.empty()));
+            }
+            chain.succeed(ANNA, votes.toArray(Operation[]::new));
+        }
+        chain.nextAt(chain.time().plus(Duration.ofSeconds(2_000)));
+        chain.block();
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(70);
+    }
+
+    /** A failed transaction leaves no entry in the queue of deadlines for the decision that it would have opened. */
+    @Test
+    void aTransactionThatFailsLeavesNoDeadline() {
+        Poll poll = Poll.of("a", "b");
+        OpenDecision open = new OpenDecision(Poll.TOPIC, rules(listed("a"), QuorumKind.PLURALITY, poll.until(100)));
+
+        assertThat(poll.chain.fail(LedgerTestChain.BEN, open, Poll.cast("a", "x"), Poll.cast("b", "x")))
+                .isEqualTo(FailureCode.DECISION_CLOSED);
+        assertThat(poll.chain.decision(Poll.TOPIC)).isEmpty();
+        assertThat(poll.chain.queries().usage(LedgerTestChain.BEN).openDecisions())
+                .isZero();
+        assertThat(poll.chain.events()).isEmpty();
+        poll.then(100).chain.block();
+        assertThat(poll.chain.events()).isEmpty();
+    }
+
+    private static void openUntil(LedgerTestChain chain, String prefix, int count, int seconds) {
+        List<Operation> operations = new ArrayList<>();
+        BallotRule rule = new BallotRule.Open(Optional.of(chain.time().plus(Duration.ofSeconds(seconds))));
+        for (String topic : names(prefix, count)) {
+            DecisionRules rules = rules(new Electorate.Open(1), QuorumKind.PLURALITY, rule);
+            operations.add(new OpenDecision(topic, rules));
+        }
+        List<Transaction> transactions = new ArrayList<>();
+        for (int from = 0; from < count; from += 256) {
+            transactions.add(chain.transaction(
+                    ANNA, operations.subList(from, Math.min(count, from + 256)).toArray(Operation[]::new)));
+        }
+        chain.block(transactions.toArray(Transaction[]::new));
+    }
+
+    private static List<String> names(String prefix, int count) {
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            names.add(prefix + i);
+        }
+        return names;
+    }
+}

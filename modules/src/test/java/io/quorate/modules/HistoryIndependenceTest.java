@@ -1,0 +1,123 @@
+package io.quorate.modules;
+
+import static io.quorate.modules.LedgerTestChain.ANNA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.chain.module.Operation;
+import io.quorate.modules.ballots.BallotRule;
+import io.quorate.modules.decisions.DecisionRules;
+import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumOperation.CastVote;
+import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
+import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
+import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.protocol.memory.MemoryState;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Outcome;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Transaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Executed, restored and restarted nodes give the same verdict, work and roots for every block (ledger.md, Work). */
+class HistoryIndependenceTest {
+    private static final List<String> VOTERS = List.of("a", "b", "c", "d");
+    private static final int TOPICS = 300;
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void forDecisionsAndValues(long seed) {
+        LedgerTestChain chain = RandomChain.fresh();
+        NodeHistories nodes = new NodeHistories(chain.ledger(), MemoryState.of(chain.entries()), seed);
+        for (RandomChain.Step step : RandomChain.steps(seed, 120)) {
+            nodes.execute(chain.context(step.time()), step.transactions());
+            chain.block(step.time(), step.transactions());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void forValidatorChangesAndPenalties(long seed) {
+        RandomStaking staking = new RandomStaking(new Random(seed));
+        staking.chain().compareHistories(seed);
+        for (int step = 0; step < 60; step++) {
+            staking.step();
+        }
+    }
+
+    /** Hundreds of decisions open, get votes, expire and are pruned at once, while the replay window moves on. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    @Tag("full")
+    void forFullBlocksReplaysAndBacklogsOfUpkeep(long seed) {
+        Random random = new Random(seed);
+        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 30, Duration.ZERO, List.of()));
+        VOTERS.forEach(id -> chain.succeed(ANNA, new RegisterInstance(id)));
+        NodeHistories nodes = new NodeHistories(chain.ledger(), MemoryState.of(chain.entries()), seed);
+        int full = 0;
+        for (int block = 0; block < 12; block++) {
+            // Before each pruning, all deadlines pass.
+            BlockTime time = chain.time().plus(Duration.ofMinutes(block % 5 == 4 ? 75 : 5));
+            List<Transaction> pending = new ArrayList<>();
+            for (Operation operation : operations(random, block, time)) {
+                pending.add(chain.transaction(ANNA, time.plus(Duration.ofMinutes(random.nextInt(20))), operation));
+            }
+            BlockContext context = chain.context(time);
+            Execution proposed = nodes.propose(context, pending);
+            List<Transaction> taken = pending.subList(0, proposed.results().size());
+            if (taken.size() < pending.size()) {
+                full++;
+                assertThat(nodes.execute(context, pending.subList(0, taken.size() + 1)))
+                        .isInstanceOf(Outcome.Invalid.class);
+            }
+            assertThat(NodeHistories.agreed(nodes.execute(context, taken))).isEqualTo(NodeHistories.agreed(proposed));
+            chain.block(time, taken);
+            assertThat(nodes.execute(chain.context(time), taken.subList(0, 1))).isInstanceOf(Outcome.Invalid.class);
+        }
+        assertThat(full).as("full blocks").isPositive();
+    }
+
+    private static List<Operation> operations(Random random, int block, BlockTime time) {
+        List<Operation> operations = new ArrayList<>();
+        for (int number = 0; number < TOPICS; number++) {
+            String topic = block / 5 + "." + number;
+            switch (block % 5) {
+                case 0 -> operations.add(new OpenDecision(topic, rules(random, time)));
+                case 4 -> operations.add(new PruneDecision(topic));
+                default ->
+                    VOTERS.stream()
+                            .filter(id -> random.nextInt(4) > 0)
+                            .forEach(id -> operations.add(new CastVote(
+                                    id,
+                                    topic,
+                                    String.valueOf(random.nextInt(3)).repeat(QuorumOperation.MAX_VOTE_BYTES),
+                                    Optional.empty())));
+            }
+        }
+        Collections.shuffle(operations, random);
+        return operations;
+    }
+
+    private static DecisionRules rules(Random random, BlockTime time) {
+        BallotRule ballot = new BallotRule.Open(Optional.of(time.plus(Duration.ofMinutes(4L + random.nextInt(60)))));
+        return switch (random.nextInt(4)) {
+            case 0 -> Poll.rules(new Electorate.Listed(VOTERS), QuorumKind.SUPERMAJORITY, ballot);
+            case 1 ->
+                Poll.rules(
+                        new Electorate.Grouped(List.of(VOTERS.subList(0, 2), VOTERS.subList(2, 4)), 2, 1),
+                        QuorumKind.GROUPS,
+                        ballot);
+            default -> Poll.rules(new Electorate.Open(9), QuorumKind.PLURALITY, ballot);
+        };
+    }
+}

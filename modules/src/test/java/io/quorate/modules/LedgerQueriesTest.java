@@ -1,0 +1,97 @@
+package io.quorate.modules;
+
+import static io.quorate.modules.LedgerTestChain.ANNA;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.modules.LedgerQueries.DecisionSummary;
+import io.quorate.modules.decisions.Decision;
+import io.quorate.modules.quorum.QuorumOperation.CastVote;
+import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.VotingPower;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LedgerQueriesTest {
+    private final LedgerTestChain chain = LedgerTestChain.fresh();
+
+    @Test
+    void genesisCreatesTheValidatorsAccounts() {
+        ValidatorAccount bob = new ChainQueries(chain.state())
+                .validator(LedgerTestChain.key("bob account"))
+                .orElseThrow();
+        assertThat(bob.name()).isEqualTo("bob");
+        assertThat(bob.keys().map(ValidatorAccount.Keys::current)).contains(LedgerTestChain.key("bob votes"));
+        assertThat(bob.stake()).isEqualTo(new VotingPower(10));
+        assertThat(bob.status()).isEqualTo(ValidatorStatus.ACTIVE);
+        assertThat(new ChainQueries(chain.state()).validatorOf(LedgerTestChain.key("bob votes")))
+                .contains(bob);
+        assertThat(new ChainQueries(chain.state()).validator(ANNA)).isEmpty();
+        assertThat(chain.queries().summary()).isEqualTo(Summary.EMPTY);
+    }
+
+    @Test
+    void decisionsAreListedInPagesFromTheLatest() {
+        chain.succeed(ANNA, new RegisterInstance("i"));
+        for (int i = 0; i < 150; i++) {
+            chain.succeed(ANNA, new CastVote("i", "t" + i, "yes", Optional.of(i % 2 + 1)));
+        }
+
+        assertThat(chain.queries().latestDecisions(chain.time(), 0, 3))
+                .extracting(DecisionSummary::topic)
+                .containsExactly("t149", "t148", "t147");
+        assertThat(chain.queries().latestDecisions(chain.time(), 148, 10))
+                .extracting(DecisionSummary::status)
+                .containsExactly(Decision.Status.OPEN, Decision.Status.DECIDED);
+        assertThat(chain.queries().latestDecisions(chain.time(), 0, Integer.MAX_VALUE))
+                .hasSize(LedgerQueries.MAX_PAGE);
+        assertThat(chain.queries().latestDecisions(chain.time(), Long.MAX_VALUE, 10))
+                .isEmpty();
+        assertThat(chain.queries().summary()).isEqualTo(new Summary(150, 75, 1, 0));
+        assertThatIllegalArgumentException().isThrownBy(() -> chain.queries().latestDecisions(chain.time(), -1, 1));
+    }
+
+    @Test
+    void aMalformedNameIsNotFound() {
+        assertThat(chain.decision("")).isEmpty();
+        assertThat(chain.decision("\uD83D")).isEmpty();
+        assertThat(chain.queries().instance("a b")).isEmpty();
+        assertThat(chain.queries().value("k".repeat(5000))).isEmpty();
+    }
+
+    @Test
+    void queriedEntriesAreProvenByTheStateRoot() {
+        chain.succeed(
+                ANNA,
+                new RegisterInstance("i"),
+                new CastVote("i", "lunch", "soup", Optional.of(1)),
+                new PutValue("k", Bytes.ofText("v"), Optional.empty()));
+
+        byte[] decision = chain.entries().get(LedgerQueries.decisionKey("lunch"));
+        assertThat(Decision.fromBytes(decision).result(chain.time())).contains("soup");
+        assertThat(chain.state()
+                        .prove(LedgerQueries.decisionKey("lunch"))
+                        .includes(
+                                chain.root(), LedgerQueries.decisionKey("lunch").toBytes(), decision))
+                .isTrue();
+        byte[] instance = chain.entries().get(LedgerQueries.instanceKey("i"));
+        assertThat(chain.state()
+                        .prove(LedgerQueries.instanceKey("i"))
+                        .includes(chain.root(), LedgerQueries.instanceKey("i").toBytes(), instance))
+                .isTrue();
+        byte[] value = chain.entries().get(LedgerQueries.valueKey("k"));
+        assertThat(chain.state()
+                        .prove(LedgerQueries.valueKey("k"))
+                        .includes(chain.root(), LedgerQueries.valueKey("k").toBytes(), value))
+                .isTrue();
+        assertThat(chain.state()
+                        .prove(LedgerQueries.valueKey("other"))
+                        .excludes(chain.root(), LedgerQueries.valueKey("other").toBytes()))
+                .isTrue();
+    }
+}

@@ -1,0 +1,96 @@
+package io.quorate.modules;
+
+import io.quorate.chain.proto.GovernanceProto;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.chain.staking.StakingOperation.Unjail;
+import io.quorate.protocol.types.Epoch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** A chain with random validator operations and accusations, most of which are refused. */
+final class RandomStaking {
+    private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "u", "v", "w", "x", "y", "z");
+
+    private final Random random;
+    private final StakingChain chain;
+
+    private int keys;
+
+    RandomStaking(Random random) {
+        this.random = random;
+        this.chain = StakingChain.of(
+                StakingChain.allotting(1 + random.nextInt(40), "u", "v", "w", "x"),
+                random.longs(1 + random.nextInt(5), 1, 60).toArray());
+    }
+
+    StakingChain chain() {
+        return chain;
+    }
+
+    /** Executes a random operation or ends the epoch. */
+    void step() {
+        if (random.nextInt(5) == 0) {
+            chain.endEpoch();
+        } else {
+            act();
+        }
+    }
+
+    /** Executes a random operation in one or more blocks. */
+    void act() {
+        String name = NAMES.get(random.nextInt(NAMES.size()));
+        switch (random.nextInt(7)) {
+            case 0, 1 -> chain.apply(name, StakingChain.join(name));
+            case 2 -> chain.apply(name, new Leave());
+            case 3 -> chain.apply(name, new Unjail());
+            case 4 ->
+                chain.apply(
+                        name,
+                        StakingChain.rotation(
+                                name, StakingChain.votes(name), StakingChain.votes(name + " key " + keys++)));
+            case 5 -> {
+                GovernanceProto.Proposal proposal = chain.propose(StakingChain.setStake(name, 1 + random.nextInt(60)));
+                for (String signer : NAMES) {
+                    chain.apply(signer, chain.approval(signer, proposal));
+                }
+            }
+            default -> accuse();
+        }
+    }
+
+    private void accuse() {
+        if (random.nextInt(40) == 0) {
+            String[] members = NAMES.stream()
+                    .filter(name -> chain.set()
+                            .indexOf(StakingChain.votes(name).publicKey())
+                            .isPresent())
+                    .toArray(String[]::new);
+            chain.apply("whoever", new SubmitEvidence(chain.collusion(chain.epoch(), 1, members)));
+        }
+        Epoch epoch = new Epoch(1 + random.nextInt(Math.toIntExact(chain.epoch().number())));
+        for (String name : NAMES) {
+            if (chain.set(epoch).indexOf(StakingChain.votes(name).publicKey()).isPresent() && random.nextInt(6) == 0) {
+                chain.apply(
+                        "whoever",
+                        new SubmitEvidence(
+                                random.nextInt(3) == 0
+                                        ? chain.equivocation(name, epoch, 1 + random.nextInt(9))
+                                        : chain.invalidProposal(name, epoch, 1 + random.nextInt(9))));
+            }
+        }
+    }
+
+    /** The state root and the validator set after each step, and a hash of all results and events. */
+    static List<String> fingerprint(long seed, int steps) {
+        RandomStaking staking = new RandomStaking(new Random(seed));
+        List<String> lines = new ArrayList<>();
+        for (int step = 0; step < steps; step++) {
+            staking.step();
+            lines.add(staking.chain.root().toHex() + " " + staking.chain.set().hash());
+        }
+        lines.add(staking.chain.history().toHex());
+        return lines;
+    }
+}

@@ -1,0 +1,30 @@
+package io.quorate.network.http;
+
+import io.netty.handler.ssl.SslContext;
+import io.quorate.network.limits.ResourceScope;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Answers the requests of an {@link HttpServer}. All methods are called on I/O threads and must not block. */
+public interface HttpService {
+    /** The error response if the request is refused because of its head, before its body is read; else empty. */
+    Optional<HttpAnswer> refuse(HttpHead head);
+
+    /** The service for a WebSocket upgrade that was not refused; empty if the path has no WebSocket. */
+    default Optional<SocketService> socket(HttpHead head) {
+        return Optional.empty();
+    }
+
+    /** The TLS context for a new connection; empty if the server speaks only plain HTTP. */
+    default Optional<SslContext> tls() {
+        return Optional.empty();
+    }
+
+    /** Serves a request. The client gets status 500 if the future fails. */
+    CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body);
+
+    /** The scope that pays for a request. */
+    default ResourceScope scope(HttpHead head) {
+        return ResourceScope.caller(head.from());
+    }
+}

@@ -1,0 +1,26 @@
+package io.quorate.network.http;
+
+import java.util.Optional;
+
+/** Serves the WebSockets of one path. All methods are called on I/O threads and must not block. */
+public interface SocketService {
+    /** The WebSocket subprotocol that is offered to clients; empty for none. */
+    default Optional<String> protocol() {
+        return Optional.empty();
+    }
+
+    /** Called for each new connection. The returned listener gets the connection's events, one at a time. */
+    Listener opened(SocketPeer peer);
+
+    /** Gets the events of one connection. */
+    interface Listener {
+        /** A complete message arrived. Reading pauses while too many are unprocessed: see {@link SocketPeer#done}. */
+        void received(byte[] message);
+
+        /** The outgoing queue is short again. */
+        void drained();
+
+        /** The connection is closed. */
+        void closed();
+    }
+}

@@ -1,0 +1,6 @@
+package io.quorate.network.http;
+
+import java.nio.file.Path;
+
+/** The PEM files of a server's certificate chain and of its private key. */
+public record TlsPaths(Path certificate, Path key) {}

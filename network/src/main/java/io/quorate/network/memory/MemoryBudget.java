@@ -1,0 +1,154 @@
+package io.quorate.network.memory;
+
+import io.quorate.protocol.consensus.BlockMemory;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The setting {@code --memory}, and the shares into which it is divided (limits.md, Memory).
+ * All sizes are in bytes.
+ *
+ * @param total all that the process may take, except for the page cache of mapped files
+ */
+public record MemoryBudget(long total) {
+    private static final long MB = 1_000_000;
+    private static final long MIN_TOTAL = 512 * MB;
+    private static final long MAX_TOTAL = 1_000_000 * MB;
+    private static final long MAX_DEFAULT = 4_000 * MB;
+    private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,9}(?:\\.[0-9]{1,3})?) ?([MG])(i?)B?");
+
+    /** The least with which a node works. */
+    public static final MemoryBudget MINIMUM = new MemoryBudget(MIN_TOTAL);
+
+    /** From this on queues have their full size. In longer ones messages would only wait longer. */
+    public static final MemoryBudget FULL_QUEUES = new MemoryBudget(2_000 * MB);
+
+    /**
+     * Checks the range.
+     *
+     * @throws IllegalArgumentException with a message that follows the value in an error
+     */
+    public MemoryBudget {
+        if (total < MIN_TOTAL) {
+            throw new IllegalArgumentException("is too little for a node: give at least 512MB");
+        }
+        if (total > MAX_TOTAL) {
+            throw new IllegalArgumentException("is too much: give at most 1000GB");
+        }
+    }
+
+    /**
+     * Reads a size in MB, GB, MiB or GiB, rounded down to whole MB. The B may be left out.
+     *
+     * @throws IllegalArgumentException with a message that follows the value in an error
+     */
+    public static MemoryBudget parse(String text) {
+        Matcher size = SIZE.matcher(text);
+        if (!size.matches()) {
+            throw new IllegalArgumentException("is not a size: give a number with MB, GB, MiB or GiB, such as 2GB");
+        }
+        double unit =
+                Math.pow(size.group(3).isEmpty() ? 1_000 : 1_024, size.group(2).equalsIgnoreCase("M") ? 2 : 3);
+        return new MemoryBudget(Math.round(Double.parseDouble(size.group(1)) * unit) / MB * MB);
+    }
+
+    /**
+     * The default for each of some nodes that are started together. A container's limit is meant for them, apart from
+     * some page cache. A machine also runs other programs, and often three or four nodes.
+     */
+    public static MemoryBudget byDefault(MachineMemory machine, int nodes) {
+        long share = machine.isContainer() ? machine.bytes() * 3 / 4 / nodes : machine.bytes() / Math.max(6, 2 * nodes);
+        return new MemoryBudget(Math.max(MIN_TOTAL, Math.min(MAX_DEFAULT, share / MB * MB)));
+    }
+
+    /** The store's caches and write buffers, outside the heap. Up to half of this is direct memory. */
+    public long store() {
+        return total * 30 / 100;
+    }
+
+    /** The part of {@link #store} for a snapshot that is being restored, which may happen while the node runs. */
+    public long restorer() {
+        return scale(48L << 20, 8L << 20);
+    }
+
+    /** The part of the heap for blocks that are not final. */
+    public BlockMemory blocks() {
+        return new BlockMemory(scale(BlockMemory.FULL.bytes(), BlockMemory.MINIMUM.bytes()));
+    }
+
+    /** The direct memory of sockets. */
+    long network() {
+        return Math.min(400 * MB, total * 8 / 100);
+    }
+
+    /** An estimate of what no option limits: classes, compiled code, compilers, stacks, and fragmentation. */
+    long runtime() {
+        return 125 * MB + total * 4 / 100;
+    }
+
+    /** The rest. */
+    long heap() {
+        return total - store() - network() - runtime();
+    }
+
+    /**
+     * The size of a queue or cache, in proportion to the heap.
+     *
+     * @param full its size with {@link #FULL_QUEUES} or more
+     * @param least room for its largest entry
+     */
+    public long scale(long full, long least) {
+        double share = (double) heap() / FULL_QUEUES.heap();
+        return Math.min(full, Math.max(least, (long) (full * share)));
+    }
+
+    /**
+     * The options that keep Java within this budget.
+     *
+     * @param given the operator's options, which must follow these. If they set the heap size, these leave the heap alone
+     */
+    public List<String> javaOptions(List<String> given) {
+        String direct = "-XX:MaxDirectMemorySize=" + mebibytes(network() + store() / 2);
+        if (given.stream().anyMatch(option -> option.startsWith("-Xmx") || option.startsWith("-XX:MaxHeapSize"))) {
+            return List.of(direct);
+        }
+        // Most pending transactions die young. The old generation starts small, because it is only collected when full.
+        long young = Math.min(256 * MB, heap() / 5);
+        return List.of(direct, "-Xmx" + mebibytes(heap()), "-Xmn" + mebibytes(young), "-Xms" + mebibytes(2 * young));
+    }
+
+    private static String mebibytes(long bytes) {
+        return (bytes >> 20) + "m";
+    }
+
+    /**
+     * The shares, for the log.
+     *
+     * @param maxHeap what Java reports, which lacks a survivor space
+     */
+    public String describe(long maxHeap) {
+        boolean overridden = Math.abs(maxHeap - heap()) > heap() / 20;
+        return total / MB + " MB: heap " + heap() / MB + ", store " + store() / MB + ", network " + network() / MB
+                + ", Java itself " + runtime() / MB
+                + (overridden ? "; but Java was started with a heap of " + maxHeap / MB + " MB" : "");
+    }
+
+    /** A warning if the machine has less than this. The system would kill the node without a message. */
+    public Optional<String> shortage(MachineMemory machine) {
+        if (total <= machine.bytes()) {
+            return Optional.empty();
+        }
+        return Optional.of("this " + (machine.isContainer() ? "container" : "machine") + " has " + machine.bytes() / MB
+                + " MB, and the node may take " + total / MB + " MB: "
+                + (machine.bytes() < MIN_TOTAL ? "provide more memory" : "lower --memory")
+                + ", or the system may kill the node (status 137)");
+    }
+
+    /** As {@link #parse} reads it. */
+    @Override
+    public String toString() {
+        return total / MB + "MB";
+    }
+}

@@ -1,0 +1,602 @@
+package io.quorate.network.p2p;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.limits.Lease;
+import io.quorate.network.limits.Rate;
+import io.quorate.network.limits.ReadThrottle;
+import io.quorate.network.limits.Resource;
+import io.quorate.network.limits.ResourceScope;
+import io.quorate.network.p2p.admission.AdmissionDecision;
+import io.quorate.network.p2p.admission.AdmissionPolicy;
+import io.quorate.network.p2p.admission.Principal;
+import io.quorate.network.p2p.connection.Frame;
+import io.quorate.network.p2p.connection.FrameKind;
+import io.quorate.network.p2p.connection.MessageReader;
+import io.quorate.network.p2p.connection.PeerFaultException;
+import io.quorate.network.p2p.discovery.PeerExchange;
+import io.quorate.network.p2p.discovery.PeerRecord;
+import io.quorate.network.p2p.discovery.PeersMessage;
+import io.quorate.network.p2p.identity.Hello;
+import io.quorate.network.p2p.identity.PrintableText;
+import io.quorate.network.p2p.identity.Refusal;
+import io.quorate.network.transport.Origin;
+import io.quorate.network.transport.Transport;
+import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.PeerId;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connection to an accepted peer: decodes received frames, and writes queued messages as fast as the peer reads.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a write or close that fails shows as a channel that is inactive
+final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
+    /** Bytes to write before a flush, which limits the memory that TLS uses. */
+    private static final int FLUSH_BYTES = 64 * 1024;
+    /** Bytes to write before other peers of the event loop have their turn. */
+    private static final int TURN_BYTES = 1024 * 1024;
+    /** Time for the peer to read a refusal, and to close the connection. */
+    private static final Duration CLOSE_DELAY = Duration.ofSeconds(1);
+
+    /** A new connection counts as this many frames, so a member that keeps reconnecting is slowed down and named. */
+    private static final int FRAMES_PER_CONNECTION = 250;
+
+    private final Environment environment;
+    private final PeerId id;
+    private final Channel channel;
+    private final String address;
+    private final boolean inbound;
+    private final Hello hello;
+    /** The validator key that this node proved in its own hello. */
+    private final Optional<PublicKey> provenKey;
+
+    private final Origin origin;
+    private final OutboundQueue queue;
+    private final Rate relayed;
+    private final AtomicBoolean drainScheduled = new AtomicBoolean();
+    private final AtomicLong bytesIn = new AtomicLong();
+    private final AtomicLong bytesOut = new AtomicLong();
+    private volatile long lastReadNanos = System.nanoTime();
+    /** Whether the connection no longer sends and receives. */
+    private volatile boolean closing;
+    /** The connection that replaces this one, and gets its queued messages. */
+    private volatile @Nullable PeerConnection successor;
+    /** What the admission policy says about the peer. The {@link PeerTable} sets it before it lists the connection. */
+    private volatile AdmissionDecision decision = new AdmissionDecision.Provisional();
+
+    /** What the connection counts against. It follows the decision. */
+    private volatile ResourceScope scope;
+
+    // event loop only
+    private final MessageReader messages;
+    private final Rate frames;
+    private @Nullable Future<?> closeTimer;
+    private int stalledChecks;
+    /** The peer has chosen another connection, which is not in the peer table yet. */
+    private boolean retiring;
+
+    PeerConnection(
+            Environment environment,
+            PeerId id,
+            Channel channel,
+            String address,
+            boolean inbound,
+            Hello hello,
+            Optional<PublicKey> provenKey) {
+        this.provenKey = provenKey;
+        this.environment = environment;
+        this.id = id;
+        this.channel = channel;
+        this.address = address;
+        this.inbound = inbound;
+        this.hello = hello;
+        this.origin = Origin.of(channel.remoteAddress());
+        this.scope = scopeOf(Principal.PUBLIC);
+        this.queue = new OutboundQueue(
+                environment.config().limits(), environment.limits().capacity(Resource.SEND_QUEUE), this::scope);
+        this.relayed = environment.limits().rate(Resource.RELAYED_BYTES);
+        this.frames = environment.limits().rate(Resource.PEER_FRAMES);
+        this.messages = new MessageReader(
+                environment.codec(),
+                environment.traffic(),
+                environment.partial(),
+                this::scope,
+                task -> channel.eventLoop().execute(task));
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        ReadThrottle.admit(channel, this::scope);
+        if (scope.isReserved()) {
+            ReadThrottle.delay(channel, frames.charge(scope, FRAMES_PER_CONNECTION));
+        } else if (channel.isActive()) {
+            // After a plain close, the kernel would keep megabytes for minutes for a peer that does not read.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        }
+    }
+
+    ResourceScope scope() {
+        return scope;
+    }
+
+    /** A node that the operator named has a share like a member. A reserved one may carry all consensus traffic. */
+    private ResourceScope scopeOf(Principal principal) {
+        if (principal instanceof Principal.Public) {
+            return ResourceScope.publicHost(origin).connection(id.toString());
+        }
+        String member = principal.member().orElse("peer " + id);
+        boolean carriesConsensus = environment.peerTable().isTrusted(id, hello);
+        return (carriesConsensus ? ResourceScope.validatorOf(member) : ResourceScope.nodesOf(member))
+                .connection(id.toString());
+    }
+
+    AdmissionDecision decision() {
+        return decision;
+    }
+
+    /** Whose connection this is. */
+    Principal principal() {
+        return decision.principal();
+    }
+
+    /** Admits the peer: when it is registered, and again whenever the decision about it changes. */
+    void admit(AdmissionDecision admitted) {
+        decision = admitted;
+        scope = scopeOf(admitted.principal());
+    }
+
+    /** Applies a later decision about the connected peer. Any thread. */
+    void onDecision(AdmissionDecision next) {
+        if (closing) {
+            return;
+        }
+        if (next instanceof AdmissionDecision.Refused refused) {
+            Refusal refusal = Refusal.of(refused.cause());
+            environment.listener().refused(FailedConnection.of(address, inbound, refusal.reason()));
+            refuse(refusal);
+            return;
+        }
+        boolean wasProvisional = decision instanceof AdmissionDecision.Provisional;
+        admit(next);
+        if (wasProvisional) {
+            sendKnownPeers();
+        }
+    }
+
+    /** Whether this node has rotated its validator key since the connection began. */
+    boolean provesOldKey() {
+        return !provenKey.equals(environment.identity().validatorKey());
+    }
+
+    /** Whether a new connection with this hello shows a new validator key of either side. */
+    boolean isRenewedBy(Hello newer) {
+        return provesOldKey() || !validatorKey().equals(newer.validator().map(Hello.ValidatorProof::key));
+    }
+
+    PeerId id() {
+        return id;
+    }
+
+    boolean inbound() {
+        return inbound;
+    }
+
+    Hello hello() {
+        return hello;
+    }
+
+    /** Whether the connection no longer sends and receives. */
+    boolean isClosing() {
+        return closing;
+    }
+
+    SocketAddress remote() {
+        return channel.remoteAddress();
+    }
+
+    /** The peer's host and network. */
+    Origin origin() {
+        return origin;
+    }
+
+    Optional<PublicKey> validatorKey() {
+        return hello.validator().map(Hello.ValidatorProof::key);
+    }
+
+    private Duration silence() {
+        return Duration.ofNanos(System.nanoTime() - lastReadNanos);
+    }
+
+    /** Whether a frame arrived within the keep-alive interval. */
+    boolean isAlive() {
+        Duration keepAlive = environment.config().times().keepAlive();
+        return !closing && channel.isActive() && silence().compareTo(keepAlive.plusSeconds(1)) < 0;
+    }
+
+    /** Refusal for a second connection with this node key. */
+    Refusal nodeKeyInUse() {
+        return Refusal.of(Refusal.Cause.NODE_KEY_IN_USE, "The connected one is at " + address);
+    }
+
+    PeerInfo info() {
+        return new PeerInfo(
+                id,
+                address,
+                inbound,
+                environment.peerTable().isReserved(id),
+                hello.software(),
+                hello.name(),
+                validatorKey(),
+                silence(),
+                bytesIn.get(),
+                bytesOut.get(),
+                queue.bytes(),
+                queue.dropped(),
+                environment.reputation().penaltyScore(id));
+    }
+
+    /** Queues a message. Any thread. */
+    void send(MessageKind kind, byte[] bytes) {
+        send(kind, bytes, Optional.empty());
+    }
+
+    /** The same within a batch, if there is one. What fills a write does not wait for the end of the batch. */
+    void send(MessageKind kind, byte[] bytes, Optional<SendBatch> batch) {
+        if (closing && successor == null) {
+            return;
+        }
+        // network.md, Shares: a node that misses a proposal fetches the block, and it needs no pending transaction
+        if ((kind == MessageKind.PROPOSAL || kind == MessageKind.TRANSACTIONS)
+                && !relayed.tryCharge(scope, bytes.length)) {
+            return;
+        }
+        switch (queue.offer(kind, bytes)) {
+            case QUEUED -> {
+                if (batch.isEmpty() || queue.bytes() >= FLUSH_BYTES) {
+                    wake();
+                } else {
+                    batch.get().add(channel.eventLoop(), this);
+                }
+            }
+            case DROPPED -> {}
+            case OVERFLOW -> disconnect("its send queue of votes is full");
+        }
+    }
+
+    /** Sends those records that the admission policy lets this node relay. Any thread. */
+    void sendRecords(List<PeerRecord> records) {
+        AdmissionPolicy policy = environment.peerTable().policy();
+        List<PeerRecord> allowed = records.stream()
+                .filter(record -> record.nodeKey()
+                                .equals(environment.identity().nodeKey().publicKey())
+                        || policy.relays(record.nodeKey(), record.validator().map(Hello.ValidatorProof::key)))
+                .toList();
+        if (decision instanceof AdmissionDecision.Admitted && !allowed.isEmpty()) {
+            sendPeers(PeersMessage.of(allowed));
+        }
+    }
+
+    /** Sends a message of peer exchange, unless the peer is slow to read. Any thread. */
+    void sendPeers(PeersMessage message) {
+        if (decision instanceof AdmissionDecision.ConsensusOnly) {
+            return;
+        }
+        byte[] encoded = message.encode();
+        channel.eventLoop().execute(() -> {
+            if (channel.isWritable()) {
+                writeControl(FrameKind.PEERS, encoded);
+            }
+        });
+    }
+
+    /** Sends this node's record and a sample of others. Any thread. */
+    void sendKnownPeers() {
+        if (channel.localAddress() instanceof InetSocketAddress local) {
+            sendRecords(environment.peerExchange().recordsToSend(local));
+        }
+    }
+
+    /** Closes the connection and tells the peer the reason. Any thread. */
+    void refuse(Refusal refusal) {
+        closing = true;
+        channel.eventLoop().execute(() -> {
+            channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, refusal.encode()));
+            // The peer closes when it has read the refusal. A reset right now could overtake that.
+            closeAfter(CLOSE_DELAY);
+        });
+    }
+
+    /**
+     * Replaces this connection by another one to the same peer. Moves the queued messages there, and still receives
+     * what the peer has already sent. Any thread.
+     */
+    void replaceBy(PeerConnection other) {
+        successor = other;
+        channel.eventLoop().execute(() -> {
+            drain();
+            // After a restart of the peer nobody reads this connection. If a process does, it shares its node key with
+            // another.
+            boolean sameProcess = other.hello().instance() == hello().instance();
+            Refusal duplicate = sameProcess ? Refusal.of(Refusal.Cause.DUPLICATE) : other.nodeKeyInUse();
+            channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, duplicate.encode()));
+            if (!sameProcess) {
+                closeAfter(CLOSE_DELAY);
+            } else if (retiring) {
+                finish();
+            } else {
+                awaitPeer();
+            }
+        });
+    }
+
+    /**
+     * Ends a replaced connection of which both sides have sent everything, and this one has read everything. The peer
+     * closes it when it has read the end of TLS. A reset from here would drop what the peer has not received yet.
+     */
+    private void finish() {
+        awaitPeer();
+        Optional.ofNullable(channel.pipeline().get(SslHandler.class)).ifPresent(SslHandler::closeOutbound);
+    }
+
+    /** Waits for the peer's part of a replacement. Its reading may be paused, as may the handshake of the successor. */
+    private void awaitPeer() {
+        closeAfter(environment.config().times().handshake());
+    }
+
+    private void closeAfter(Duration timeout) {
+        if (closeTimer != null || !channel.isActive()) {
+            return;
+        }
+        // Such a connection has no slot in the peer table, but takes a file descriptor.
+        Optional<Lease> slot =
+                environment.limits().capacity(Resource.CLOSING_PEERS).reserve(scope, 1, channel::close);
+        if (slot.isEmpty()) {
+            channel.close();
+            return;
+        }
+        channel.closeFuture().addListener(closed -> slot.get().close());
+        startCloseTimer(timeout);
+    }
+
+    /** The timer starts again if this node has paused reading meanwhile: what the peer sent in time may still be unread. */
+    private void startCloseTimer(Duration timeout) {
+        long pauses = ReadThrottle.pausesEnded(channel);
+        Runnable expired = () -> {
+            if (!closing && (ReadThrottle.isPaused(channel) || ReadThrottle.pausesEnded(channel) != pauses)) {
+                startCloseTimer(timeout);
+            } else {
+                channel.close();
+            }
+        };
+        closeTimer = channel.eventLoop().schedule(expired, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Closes the connection without telling the peer. Any thread. */
+    void disconnect(String reason) {
+        if (!closing) {
+            closing = true;
+            LOG.debug("disconnecting {} at {}: {}", id.shortText(), address, PrintableText.printable(reason, 300));
+        }
+        channel.close();
+    }
+
+    private void wake() {
+        if (claimDrain()) {
+            channel.eventLoop().execute(this::drain);
+        }
+    }
+
+    /** Whether the caller has to schedule {@link #drain}; false if that is scheduled already. Any thread. */
+    boolean claimDrain() {
+        return drainScheduled.compareAndSet(false, true);
+    }
+
+    /** Writes queued messages. Event loop only. */
+    void drain() {
+        drainScheduled.set(false);
+        PeerConnection other = successor;
+        if (other != null) {
+            queue.moveTo(other::send);
+            return;
+        }
+        if (retiring) {
+            return; // the successor will send the queue
+        }
+        int unflushed = 0;
+        int written = 0;
+        while (channel.isActive() && channel.isWritable() && written < TURN_BYTES) {
+            Optional<OutboundQueue.Outgoing> next = queue.next(channel.alloc());
+            if (next.isEmpty()) {
+                break;
+            }
+            ByteBuf frame = next.get().frame();
+            int size = frame.readableBytes();
+            environment.traffic().sent(next.get().kind(), size);
+            bytesOut.addAndGet(size);
+            channel.write(frame);
+            written += size;
+            unflushed += size;
+            if (unflushed >= FLUSH_BYTES) {
+                channel.flush();
+                unflushed = 0;
+            }
+        }
+        if (unflushed > 0) {
+            channel.flush();
+        }
+        if (written >= TURN_BYTES && !queue.isEmpty()) {
+            wake();
+        }
+    }
+
+    private void writeControl(FrameKind kind, byte[] content) {
+        environment.traffic().transportSent(Frame.HEADER_BYTES + content.length);
+        bytesOut.addAndGet(Frame.HEADER_BYTES + content.length);
+        channel.writeAndFlush(Frame.encode(channel.alloc(), kind, content));
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext ctx, Frame frame) {
+        if (!environment.peerTable().isConnected(id)) {
+            // The memory of its messages would never be released.
+            disconnect("the connection that replaced this one has ended");
+        }
+        if (closing) {
+            return;
+        }
+        lastReadNanos = System.nanoTime();
+        bytesIn.addAndGet(Frame.HEADER_BYTES + frame.content().readableBytes());
+        // network.md, Defence: a sender over its share is read more slowly, and is never at fault
+        ReadThrottle.delay(channel, frames.charge(scope, 1));
+        Optional<MessageReader.Received> received;
+        try {
+            received = read(frame);
+        } catch (IllegalArgumentException e) {
+            fault(PeerFault.MALFORMED, String.valueOf(e.getMessage()));
+            return;
+        }
+        // Outside the try block: an error in the listener is this node's fault, not the peer's.
+        received.filter(whole -> decision.receives(whole.message()))
+                .ifPresent(whole -> environment.listener().received(id, whole.message(), whole.bytes()));
+    }
+
+    /**
+     * The message that the frame completes, if any; throws {@link IllegalArgumentException} if the frame is invalid.
+     */
+    private Optional<MessageReader.Received> read(Frame frame) {
+        return switch (frame.kind()) {
+            case MESSAGE, BEGIN, MORE -> messages.read(frame);
+            case PEERS -> {
+                receiveRecords(frame.bytes());
+                yield Optional.empty();
+            }
+            case PING -> {
+                environment.traffic().transportReceived(Frame.HEADER_BYTES);
+                yield Optional.empty();
+            }
+            case REFUSE -> {
+                refusedBy(Refusal.decode(frame.bytes()));
+                yield Optional.empty();
+            }
+            case HELLO, ACCEPT -> throw new IllegalArgumentException("a second " + frame.kind());
+        };
+    }
+
+    private void receiveRecords(byte[] bytes) {
+        environment.traffic().transportReceived(Frame.HEADER_BYTES + bytes.length);
+        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
+            return; // the channel is closed already
+        }
+        if (!(decision instanceof AdmissionDecision.ConsensusOnly)) {
+            sendRecords(
+                    environment.peerExchange().receive(new PeerExchange.Sender(id, remote.getAddress(), scope), bytes));
+        }
+    }
+
+    private void refusedBy(Refusal refusal) {
+        if (refusal.cause() != Refusal.Cause.DUPLICATE) {
+            String reason = "refused by the peer: " + refusal.reason();
+            environment.listener().refused(FailedConnection.of(address, inbound, reason));
+            disconnect(refusal.reason());
+        } else if (successor != null) {
+            finish();
+        } else {
+            retiring = true;
+            awaitPeer();
+        }
+    }
+
+    private void fault(PeerFault peerFault, String reason) {
+        environment.penalties().penalize(id, peerFault, reason);
+        disconnect(reason);
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (channel.isWritable()) {
+            stalledChecks = 0;
+            wake();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof IdleStateEvent idle) {
+            switch (idle.state()) {
+                case READER_IDLE ->
+                    disconnect(
+                            "idle timeout after " + environment.config().times().idle());
+                case WRITER_IDLE -> keepAlive();
+                case ALL_IDLE -> {}
+            }
+        }
+    }
+
+    private void keepAlive() {
+        if (channel.isWritable()) {
+            stalledChecks = 0;
+            writeControl(FrameKind.PING, new byte[0]);
+            return;
+        }
+        NetworkConfig.Times times = environment.config().times();
+        if (++stalledChecks > times.idle().toMillis() / times.keepAlive().toMillis()) {
+            disconnect("write timeout after " + times.idle());
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        closing = true;
+        Future<?> timer = closeTimer;
+        if (timer != null) {
+            timer.cancel(false); // the timer would keep the connection in memory
+        }
+        messages.close();
+        environment.peerTable().remove(this, () -> {
+            environment.listener().disconnected(id, info());
+            environment.redial().run();
+        });
+        PeerConnection other = successor;
+        if (other == null) {
+            queue.close();
+        } else {
+            queue.moveTo(other::send);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        fail(cause);
+    }
+
+    /** Ends the connection after an error. */
+    void fail(Throwable cause) {
+        if (cause instanceof PeerFaultException) {
+            fault(PeerFault.MALFORMED, String.valueOf(cause.getMessage()));
+        } else if (cause instanceof java.io.IOException || cause instanceof io.netty.handler.codec.DecoderException) {
+            disconnect("connection error: " + Transport.reason(cause));
+        } else {
+            LOG.error("internal error while serving peer {}", id, cause);
+            disconnect("internal error");
+        }
+    }
+}

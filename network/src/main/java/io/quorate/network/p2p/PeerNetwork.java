@@ -1,0 +1,352 @@
+package io.quorate.network.p2p;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.limits.LimitTree;
+import io.quorate.network.limits.ResourceScope;
+import io.quorate.network.p2p.admission.AdmissionPolicy;
+import io.quorate.network.p2p.admission.Principal;
+import io.quorate.network.p2p.connection.MessageCodec;
+import io.quorate.network.p2p.connection.Traffic;
+import io.quorate.network.p2p.discovery.PeerBook;
+import io.quorate.network.p2p.discovery.PeerFiles;
+import io.quorate.network.p2p.identity.Identity;
+import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.network.p2p.identity.Refusal;
+import io.quorate.network.transport.Origin;
+import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.gossip.Reputation;
+import io.quorate.protocol.gossip.Reputation.Sanction;
+import io.quorate.protocol.port.Network;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.PeerId;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The TCP network of peers: finds peers, keeps connections to them, sends and receives messages. All methods are
+ * thread-safe. None blocks except {@link #start} and {@link #close}. Before {@link #start} there are no peers, so
+ * messages go nowhere.
+ */
+public final class PeerNetwork implements Network, AutoCloseable {
+    /**
+     * Receives events on the event loops, so it must not block. The events of one peer are in order: connected,
+     * received messages, disconnected. When one connection replaces another, disconnected and connected come in
+     * between.
+     */
+    public interface Listener {
+        /** A peer is connected. */
+        void connected(PeerId peer, PeerInfo info);
+
+        /** A peer is disconnected. */
+        void disconnected(PeerId peer, PeerInfo info);
+
+        /** Takes the place of {@link #disconnected} if a connection with a new validator key follows at once. */
+        default void renewing(PeerId peer, PeerInfo info) {
+            disconnected(peer, info);
+        }
+
+        /** A peer sent a message of this size. Only its format has been checked. */
+        void received(PeerId peer, Message message, int bytes);
+
+        /** A connection failed or was refused. Anybody can cause any number of these events. */
+        void refused(FailedConnection connection);
+
+        /** A peer committed a fault. Anybody who is connected can cause any number of these events. */
+        void faulted(FaultReport report);
+    }
+
+    private final Identity identity;
+    private final NetworkConfig config;
+    private final MessageCodec codec;
+    private final LimitTree limits;
+    private final SecureRandom random = new SecureRandom();
+    private final PeerBook book;
+    private final PeerTable peerTable;
+    private final Reputation reputation;
+    private final ThreadLocal<Optional<SendBatch>> batches = ThreadLocal.withInitial(Optional::empty);
+    private Optional<PeerFiles> files = Optional.empty();
+    private volatile @Nullable Connector connector;
+    private volatile @Nullable Encoded lastEncoded;
+
+    private static final class Encoded {
+        private final Message message;
+        private final byte[] bytes;
+
+        private Encoded(Message message, byte[] bytes) {
+            this.message = message;
+            this.bytes = bytes;
+        }
+    }
+
+    /**
+     * Creates a network that is not started yet. It uses no sockets, threads or files.
+     *
+     * @param limits counts what peers make this node hold and spend
+     */
+    public PeerNetwork(Identity identity, NetworkConfig config, MessageCodec codec, LimitTree limits) {
+        this.limits = limits;
+        this.identity = identity;
+        this.config = config;
+        this.codec = codec;
+        this.book = new PeerBook(identity, random);
+        this.peerTable = new PeerTable(id(), config);
+        this.reputation = new Reputation(
+                System::currentTimeMillis,
+                config.times().initialBan(),
+                config.times().maxBan());
+    }
+
+    /**
+     * Starts listening and dialling. Call once.
+     *
+     * @throws IOException with a line that tells the operator what to do, if the node can't listen on the address
+     */
+    public void start(Listener listener) throws IOException {
+        Connector started = new Connector(
+                identity, config, codec, limits, listener, peerTable, reputation, book, random, this::penalize);
+        connector = started;
+        files = config.directory().map(directory -> PeerFiles.open(directory, book, reputation));
+        started.start();
+    }
+
+    private Connector connector() {
+        Connector started = connector;
+        if (started == null) {
+            throw new IllegalStateException("the network is not started");
+        }
+        return started;
+    }
+
+    @Override
+    public void send(PeerId peer, Message message) {
+        peerTable
+                .find(peer)
+                .filter(connection -> connection.decision().sends(message))
+                .ifPresent(connection -> connection.send(MessageKind.of(message), encoded(message), batches.get()));
+    }
+
+    /** Encodes a message. Caches the last result, because a message often goes to several peers in turn. */
+    private byte[] encoded(Message message) {
+        Encoded last = lastEncoded;
+        if (last != null && last.message == message) {
+            return last.bytes;
+        }
+        byte[] bytes = codec.encode(message);
+        lastEncoded = new Encoded(message, bytes);
+        return bytes;
+    }
+
+    @Override
+    public void broadcast(Message message) {
+        var connections = peerTable.connections();
+        if (connections.isEmpty()) {
+            return;
+        }
+        MessageKind kind = MessageKind.of(message);
+        byte[] bytes = codec.encode(message);
+        for (PeerConnection connection : connections) {
+            if (connection.decision().sends(message)) {
+                connection.send(kind, bytes, batches.get());
+            }
+        }
+    }
+
+    @Override
+    public void batch(Runnable sends) {
+        SendBatch batch = new SendBatch();
+        batches.set(Optional.of(batch));
+        try {
+            sends.run();
+        } finally {
+            batches.set(Optional.empty());
+            batch.flush();
+        }
+    }
+
+    @Override
+    public void penalize(PeerId peer, PeerFault peerFault, String reason) {
+        Optional<String> member = peerTable.member(peer);
+        Sanction sanction = reputation.penalize(peer, peerFault, member.isPresent() || peerTable.isReserved(peer));
+        member.ifPresent(name -> limits.offenders().faulted(name, peerFault.label()));
+        connector().environment().listener().faulted(new FaultReport(peer, member, peerFault, reason, sanction));
+        if (sanction instanceof Sanction.Ban ban) {
+            peerTable
+                    .find(peer)
+                    .ifPresent(connection -> connection.refuse(Refusal.banned(ban.time(), Optional.of(peerFault))));
+        } else if (sanction instanceof Sanction.Disconnect) {
+            peerTable.find(peer).ifPresent(connection -> connection.disconnect(peerFault.label()));
+        }
+    }
+
+    /**
+     * Adds a peer that the node dials whenever it is not connected, until the node stops.
+     *
+     * @param address with its peer id
+     * @return completes soon, on a thread of the network: false if the peer is this node, the address is known already,
+     *     or a limit is reached
+     */
+    public CompletableFuture<Boolean> add(Multiaddr address) {
+        if (address.peer().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "address " + address + " lacks its peer id: add /p2p/PEER_ID at the end");
+        }
+        return connector().dialer().add(address);
+    }
+
+    /** Replaces the reserved peers. Each address needs a peer id. */
+    public void reserve(List<Multiaddr> addresses) {
+        peerTable.reserve(addresses);
+        connector().dialer().reserve(addresses);
+        if (config.reservedOnly()) {
+            peerTable.connections().stream()
+                    .filter(connection -> !peerTable.isReserved(connection.id()))
+                    .forEach(connection -> connection.refuse(Refusal.of(Refusal.Cause.RESERVED_ONLY)));
+        }
+    }
+
+    /**
+     * Bans a peer for a time at the operator's request; false if the peer is reserved, because those are never banned.
+     */
+    public boolean ban(PeerId peer, Duration time) {
+        if (peerTable.isReserved(peer)) {
+            return false;
+        }
+        reputation.ban(peer, time);
+        peerTable.find(peer).ifPresent(connection -> connection.refuse(Refusal.banned(time, Optional.empty())));
+        return true;
+    }
+
+    /** A peer that this node refuses, and for how much longer. */
+    public record Ban(PeerId peer, Duration left) {}
+
+    /** The operator's ban of a validator's node; empty if it has none. */
+    public Optional<Ban> banOf(PublicKey validator) {
+        return book.peerOf(validator)
+                .filter(peer -> !peerTable.isReserved(peer))
+                .flatMap(peer -> reputation.banned(peer, true).map(left -> new Ban(peer, left)));
+    }
+
+    /** Sets the validators of the current set, which have slots of their own. */
+    public void validators(Set<PublicKey> keys) {
+        peerTable.validators(keys);
+        book.validators(keys);
+        wakeDialer();
+    }
+
+    /** Replaces the policy that says who may connect, and drops the peers that it refuses. At first everybody may. */
+    public void admit(AdmissionPolicy policy) {
+        if (peerTable.admit(policy)) {
+            wakeDialer();
+        }
+    }
+
+    /** Whose connection a peer's is; the public's if it is not connected. It changes with the policy. */
+    public Principal principal(PeerId peer) {
+        return peerTable.find(peer).map(PeerConnection::principal).orElse(Principal.PUBLIC);
+    }
+
+    /** The member of a peer that is connected or has left recently. */
+    public Optional<String> member(PeerId peer) {
+        return peerTable.member(peer);
+    }
+
+    private void wakeDialer() {
+        Connector started = connector;
+        if (started != null) {
+            started.dialer().wake();
+        }
+    }
+
+    /**
+     * Announces this node's new validator key. A connection proves only the key of its handshake, so each is replaced.
+     * The old connection carries messages until the new one is open, if this node can dial the peer.
+     */
+    public void reintroduce() {
+        connector().reintroduce();
+    }
+
+    /** The connected peers. */
+    public List<PeerInfo> peers() {
+        return peerTable.connections().stream().map(PeerConnection::info).toList();
+    }
+
+    /** A connected peer. */
+    public Optional<PeerInfo> peer(PeerId id) {
+        return peerTable.find(id).map(PeerConnection::info);
+    }
+
+    /** All peers for which {@link #isNamed} holds. */
+    public Set<PeerId> named() {
+        return peerTable.named();
+    }
+
+    /** Whether the operator named a peer, as a bootnode, as reserved or while the node runs. */
+    public boolean isNamed(PeerId peer) {
+        return peerTable.isNamed(peer);
+    }
+
+    /** The tree in which the peers have their scopes. */
+    public LimitTree limits() {
+        return limits;
+    }
+
+    /** The scope that a peer got at its admission; a public one if it is not connected. */
+    public ResourceScope scope(PeerId peer) {
+        return peerTable
+                .find(peer)
+                .map(PeerConnection::scope)
+                .orElseGet(() -> ResourceScope.publicHost(Origin.UNKNOWN).connection(peer.toString()));
+    }
+
+    /** Whether a peer is reserved, or is connected as a validator of the current set. */
+    public boolean isTrusted(PeerId peer) {
+        return peerTable.isReserved(peer) || peerTable.validator(peer).isPresent();
+    }
+
+    /** The key that a connected peer proved, if it is that of a current validator. */
+    public Optional<PublicKey> validator(PeerId peer) {
+        return peerTable.validator(peer);
+    }
+
+    /** The port on which the node accepts connections. */
+    public int port() {
+        return connector().address().getPort();
+    }
+
+    /** This node's peer id. */
+    public PeerId id() {
+        return identity.nodeKey().peerId();
+    }
+
+    /** Counters of sent and received bytes. */
+    public Traffic traffic() {
+        return connector().environment().traffic();
+    }
+
+    /** Number of peers with a known signed record; the first record comes from a connected peer. */
+    public int known() {
+        return book.size();
+    }
+
+    /** Number of inbound connections whose handshake is not complete. */
+    int handshakes() {
+        return connector().handshakes();
+    }
+
+    /** Closes all connections and stops the threads, within about two seconds. */
+    @Override
+    public void close() {
+        Connector started = connector;
+        if (started != null) {
+            started.close();
+            files.ifPresent(PeerFiles::close);
+        }
+    }
+}

@@ -1,0 +1,369 @@
+package io.quorate.network.p2p;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.memory.BoundedMap;
+import io.quorate.network.p2p.admission.AdmissionDecision;
+import io.quorate.network.p2p.admission.AdmissionPolicy;
+import io.quorate.network.p2p.admission.Principal;
+import io.quorate.network.p2p.identity.Hello;
+import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.network.p2p.identity.Refusal;
+import io.quorate.network.transport.AddressRange;
+import io.quorate.network.transport.Origin;
+import io.quorate.protocol.types.PeerId;
+import java.net.SocketAddress;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The connected peers: one connection each, within the limits on slots. Changes take a lock. Reads, which every send
+ * needs, take none.
+ */
+final class PeerTable {
+    /** Called with the connection that the new one replaces, if any. */
+    interface Registered {
+        void registered(Optional<PeerConnection> old);
+    }
+
+    /**
+     * One address range may use only an eighth of the outbound slots, because a node relies on the peers that it chose.
+     */
+    private static final int OUTBOUND_RANGE_DIVISOR = 8;
+
+    /**
+     * Each peer has its own send queues and its own share of the mempool, so a validator must not be many peers. The second
+     * node is one that replaces the first, or a duplicate that must be told to stop signing.
+     */
+    static final int MAX_NODES_PER_VALIDATOR = 2;
+
+    /** Inbound slots of a closed node for {@linkplain AdmissionDecision.Provisional provisional} peers. */
+    static final int PROVISIONAL_SLOTS = 4;
+
+    private static final int MAX_REMEMBERED_MEMBERS = 1_024;
+
+    private final PeerId own;
+    private final NetworkConfig config;
+    private volatile Set<PeerId> reserved;
+    /** Peers that the operator named without reserving them: bootnodes, and peers added while the node runs. */
+    private final Set<PeerId> named = ConcurrentHashMap.newKeySet();
+
+    /** The members of peers that have left. A message may prove to be invalid after its sender has disconnected. */
+    private final Map<PeerId, String> departedMembers = BoundedMap.fifo(MAX_REMEMBERED_MEMBERS);
+
+    private volatile Map<PeerId, PeerConnection> open = Map.of();
+    private volatile Set<PublicKey> validators = Set.of();
+    private AdmissionPolicy given = AdmissionPolicy.OPEN;
+    /** The given policy with the validators. */
+    private volatile AdmissionPolicy policy = given;
+
+    PeerTable(PeerId own, NetworkConfig config) {
+        this.own = own;
+        this.config = config;
+        this.reserved = peers(config.reserved());
+        this.named.addAll(peers(config.bootnodes()));
+    }
+
+    private static Set<PeerId> peers(List<Multiaddr> addresses) {
+        return addresses.stream().flatMap(address -> address.peer().stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Replaces the reserved peers. */
+    void reserve(List<Multiaddr> addresses) {
+        reserved = peers(addresses);
+        review();
+    }
+
+    /** Adds or removes a peer that the operator named. */
+    void setNamed(PeerId peer, boolean wanted) {
+        if (wanted) {
+            named.add(peer);
+        } else {
+            named.remove(peer);
+        }
+        review();
+    }
+
+    Collection<PeerConnection> connections() {
+        return open.values();
+    }
+
+    Optional<PeerConnection> find(PeerId peer) {
+        return Optional.ofNullable(open.get(peer));
+    }
+
+    boolean isConnected(PeerId peer) {
+        return open.containsKey(peer);
+    }
+
+    boolean isReserved(PeerId peer) {
+        return reserved.contains(peer);
+    }
+
+    /** Whether the operator named the peer. */
+    boolean isNamed(PeerId peer) {
+        return isReserved(peer) || named.contains(peer);
+    }
+
+    /** All peers that the operator named. */
+    Set<PeerId> named() {
+        return Stream.concat(reserved.stream(), named.stream()).collect(Collectors.toSet());
+    }
+
+    /** Sets the validators of the current set, which have slots of their own. */
+    synchronized void validators(Set<PublicKey> keys) {
+        validators = Set.copyOf(keys);
+        apply();
+    }
+
+    /** Replaces the policy, also for the peers that are connected. False if it is the same. */
+    synchronized boolean admit(AdmissionPolicy next) {
+        if (next.equals(given)) {
+            return false;
+        }
+        given = next;
+        apply();
+        return true;
+    }
+
+    private void apply() {
+        policy = given.withValidators(validators);
+        review();
+    }
+
+    AdmissionPolicy policy() {
+        return policy;
+    }
+
+    /** What the policy says about a peer that proves this consensus key. */
+    AdmissionDecision decide(PeerId peer, Optional<PublicKey> consensusKey) {
+        return policy.decide(PeerIds.publicKey(peer), consensusKey, isNamed(peer));
+    }
+
+    /** The member of a peer that is connected, has left recently, or has a member's node key. */
+    synchronized Optional<String> member(PeerId peer) {
+        return find(peer)
+                .map(PeerConnection::principal)
+                .orElseGet(() -> decide(peer, Optional.empty()).principal())
+                .member()
+                .or(() -> Optional.ofNullable(departedMembers.get(peer)).filter(any -> !isConnected(peer)));
+    }
+
+    /** Whether a peer that proves this consensus key is never banned for faults (network.md, Defence). */
+    boolean isExempt(PeerId peer, Optional<PublicKey> consensusKey) {
+        return isReserved(peer)
+                || decide(peer, consensusKey).principal().member().isPresent();
+    }
+
+    private AdmissionDecision decide(PeerId peer, Hello hello) {
+        return decide(peer, hello.validator().map(Hello.ValidatorProof::key));
+    }
+
+    private synchronized void review() {
+        open.values().forEach(connection -> connection.onDecision(decide(connection.id(), connection.hello())));
+    }
+
+    /** The key that a connected peer proved, if it is that of a current validator. */
+    Optional<PublicKey> validator(PeerId peer) {
+        return find(peer).flatMap(PeerConnection::validatorKey).filter(validators::contains);
+    }
+
+    /** Number of connections in one direction that use a slot. */
+    long slotsTaken(boolean inbound) {
+        return slotHolders(inbound).count();
+    }
+
+    private Stream<PeerConnection> slotHolders(boolean inbound) {
+        return open.values().stream()
+                .filter(peer -> peer.inbound() == inbound
+                        && !peer.isClosing()
+                        && !hasOwnSlot(peer.id(), inbound, peer.hello(), peer.decision()));
+    }
+
+    /**
+     * Whether the peer is a validator of the current set or reserved. Anybody can create the keys of any other peer.
+     */
+    boolean isTrusted(PeerId peer, Hello hello) {
+        return isReserved(peer)
+                || hello.validator()
+                        .filter(proof -> validators.contains(proof.key()))
+                        .isPresent();
+    }
+
+    /**
+     * Why a peer that has sent its hello must be refused; empty if it need not be.
+     *
+     * @param remote the connection's remote address
+     */
+    Optional<Refusal> refusal(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
+        if (decide(peer, hello) instanceof AdmissionDecision.Refused refused) {
+            return Optional.of(Refusal.of(refused.cause()));
+        }
+        // A cloned machine must not cut off its original, which could then not tell it that the key is in use.
+        return refusalBySlots(peer, inbound, hello, remote)
+                .or(() -> find(peer)
+                        .filter(existing -> hello.instance() != existing.hello().instance() && existing.isAlive())
+                        .map(PeerConnection::nodeKeyInUse));
+    }
+
+    private Optional<Refusal> refusalBySlots(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
+        PeerConnection existing = open.get(peer);
+        if (existing != null && !isPreferred(peer, inbound, hello, existing)) {
+            return Optional.of(Refusal.of(Refusal.Cause.DUPLICATE));
+        }
+        if (config.reservedOnly() && !isReserved(peer)) {
+            return Optional.of(Refusal.of(Refusal.Cause.RESERVED_ONLY));
+        }
+        if (!isNamed(peer) && othersWithKey(peer, hello) >= MAX_NODES_PER_VALIDATOR) {
+            return Optional.of(Refusal.of(Refusal.Cause.VALIDATOR_KEY_IN_USE));
+        }
+        if (!needsSlot(peer, inbound, hello)) {
+            return Optional.empty();
+        }
+        if (isFull(inbound)
+                && !(inbound && connectionToReplace(Origin.of(remote)).isPresent())) {
+            // An unknown node learns how to be admitted, which is of more use than waiting for a slot.
+            return Optional.of(
+                    Refusal.of(inbound && policy.isClosed() ? Refusal.Cause.NOT_A_MEMBER : Refusal.Cause.FULL));
+        }
+        if (!inbound && fullRanges().contains(Origin.of(remote).network())) {
+            return Optional.of(Refusal.of(Refusal.Cause.RANGE_FULL));
+        }
+        return Optional.empty();
+    }
+
+    /** A connection takes over the slot of the one that it replaces, unless that is closing or of the other direction. */
+    private boolean needsSlot(PeerId peer, boolean inbound, Hello hello) {
+        return !hasOwnSlot(peer, inbound, hello, decide(peer, hello))
+                && slotHolders(inbound).noneMatch(holder -> holder.id().equals(peer));
+    }
+
+    private boolean isFull(boolean inbound) {
+        int inboundSlots =
+                policy.isClosed() ? PROVISIONAL_SLOTS : config.limits().inbound();
+        return slotsTaken(inbound) >= (inbound ? inboundSlots : config.limits().outbound());
+    }
+
+    /**
+     * The inbound connection that a newcomer replaces when all slots are taken: one of the network with the most, or
+     * else one of the newcomer's own network, if that makes the shares more equal. In that network the host with the
+     * most loses its newest connection. So early connections, and many of one host, cannot keep others out.
+     */
+    private Optional<PeerConnection> connectionToReplace(Origin newcomer) {
+        Map<AddressRange, List<PeerConnection>> networks = slotHolders(true)
+                .collect(Collectors.groupingBy(peer -> peer.origin().network()));
+        List<PeerConnection> own = networks.getOrDefault(newcomer.network(), List.of());
+        List<PeerConnection> largest = largest(networks);
+        if (largest.size() > own.size() + 1) {
+            return Optional.of(newest(largest(byHost(largest))));
+        }
+        Map<AddressRange, List<PeerConnection>> hosts = byHost(own);
+        return Optional.of(largest(hosts))
+                .filter(most -> most.size()
+                        > hosts.getOrDefault(newcomer.host(), List.of()).size() + 1)
+                .map(PeerTable::newest);
+    }
+
+    private static Map<AddressRange, List<PeerConnection>> byHost(List<PeerConnection> network) {
+        return network.stream()
+                .collect(Collectors.groupingBy(peer -> peer.origin().host()));
+    }
+
+    private static List<PeerConnection> largest(Map<AddressRange, List<PeerConnection>> groups) {
+        return groups.values().stream().max(Comparator.comparingInt(List::size)).orElse(List.of());
+    }
+
+    private static PeerConnection newest(List<PeerConnection> connections) {
+        return connections.get(connections.size() - 1);
+    }
+
+    /** The networks that have used up their share of the outbound slots. */
+    Set<AddressRange> fullRanges() {
+        int most = Math.max(1, config.limits().outbound() / OUTBOUND_RANGE_DIVISOR);
+        Map<AddressRange, Long> taken = slotHolders(false)
+                .collect(Collectors.groupingBy(peer -> peer.origin().network(), Collectors.counting()));
+        taken.values().removeIf(count -> count < most);
+        return taken.keySet();
+    }
+
+    /**
+     * Registers a connection after its handshake, or returns why it must be closed. This method and {@link #remove} run
+     * their callbacks under the lock, so the events of one peer are in order on whatever threads they occur.
+     */
+    synchronized Optional<Refusal> register(PeerConnection connection, Registered callback) {
+        Optional<Refusal> refusal =
+                refusal(connection.id(), connection.inbound(), connection.hello(), connection.remote());
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        if (connection.inbound() && isFull(true) && needsSlot(connection.id(), true, connection.hello())) {
+            connectionToReplace(connection.origin())
+                    .ifPresent(other -> other.refuse(Refusal.of(Refusal.Cause.EVICTED)));
+        }
+        connection.admit(decide(connection.id(), connection.hello()));
+        Map<PeerId, PeerConnection> changed = new LinkedHashMap<>(open);
+        PeerConnection old = changed.put(connection.id(), connection);
+        open = Collections.unmodifiableMap(changed);
+        callback.registered(Optional.ofNullable(old));
+        return Optional.empty();
+    }
+
+    /** Removes a closed connection. Runs the callback if this was the peer's registered connection. */
+    synchronized void remove(PeerConnection connection, Runnable callback) {
+        if (open.get(connection.id()) != connection) {
+            return;
+        }
+        Map<PeerId, PeerConnection> changed = new LinkedHashMap<>(open);
+        changed.remove(connection.id());
+        connection.principal().member().ifPresent(member -> departedMembers.put(connection.id(), member));
+        open = Collections.unmodifiableMap(changed);
+        callback.run();
+    }
+
+    /**
+     * Whether a new connection replaces the existing one to the same peer. Both sides decide by the same facts, so they
+     * keep the same connection: that of a restarted peer, or with a new validator key; else the one dialled by the
+     * smaller peer id; of two dialled by the same side, the newer.
+     */
+    private boolean isPreferred(PeerId peer, boolean inbound, Hello hello, PeerConnection existing) {
+        if (hello.instance() != existing.hello().instance() || existing.isRenewedBy(hello)) {
+            return true;
+        }
+        if (inbound == existing.inbound()) {
+            return true;
+        }
+        PeerId dialler = inbound ? peer : own;
+        PeerId other = inbound ? own : peer;
+        return dialler.compareTo(other) < 0;
+    }
+
+    /**
+     * Whether the peer uses none of the limited slots. Of several peers with the same validator key only the first has
+     * the validator's slot. The chain bounds the number of members' nodes, so each may dial in.
+     */
+    private boolean hasOwnSlot(PeerId peer, boolean inbound, Hello hello, AdmissionDecision decision) {
+        boolean ofMember = decision.principal() instanceof Principal.Member
+                && (policy.isClosed() || policy.roster().nodeKeys().containsKey(PeerIds.publicKey(peer)));
+        return isNamed(peer) || (inbound && ofMember) || (isTrusted(peer, hello) && othersWithKey(peer, hello) == 0);
+    }
+
+    /** Number of other connected peers that proved the validator key of this hello. */
+    private long othersWithKey(PeerId peer, Hello hello) {
+        Optional<PublicKey> key = hello.validator().map(Hello.ValidatorProof::key);
+        return key.isEmpty()
+                ? 0
+                : open.values().stream()
+                        .filter(other ->
+                                !other.id().equals(peer) && other.validatorKey().equals(key))
+                        .count();
+    }
+}

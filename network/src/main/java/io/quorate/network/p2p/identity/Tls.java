@@ -1,0 +1,134 @@
+package io.quorate.network.p2p.identity;
+
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslContextOption;
+import io.netty.handler.ssl.OpenSslCredentialBuilder;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.quorate.protocol.types.PeerId;
+import java.net.Socket;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * TLS contexts for both sides: TLS 1.3 only, and both sides need a certificate. Uses BoringSSL if its library loads,
+ * else the JDK; the two are compatible.
+ */
+public record Tls(SslContext client, SslContext server) {
+    public static final String VERSION = "TLSv1.3";
+
+    /** For BoringSSL. The JDK has only a limit for the whole process, which {@code scripts/quorate} sets. */
+    private static final int MAX_CHAIN_BYTES = 4 * NodeCertificate.MAX_BYTES;
+
+    public static Tls of(NodeCertificate own) {
+        return of(own, provider());
+    }
+
+    static Tls of(NodeCertificate own, SslProvider provider) {
+        try {
+            SslContext client = clientWith(own, provider)
+                    .sslProvider(provider)
+                    .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
+                    .protocols(VERSION)
+                    .trustManager(new NodeTrustManager())
+                    .endpointIdentificationAlgorithm(null) // the peer's key identifies it, not its host name
+                    .build();
+            SslContext server = SslContextBuilder.forServer(own.privateKey(), own.certificate())
+                    .sslProvider(provider)
+                    .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
+                    .protocols(VERSION)
+                    .clientAuth(ClientAuth.REQUIRE)
+                    .trustManager(new NodeTrustManager())
+                    .build();
+            return new Tls(client, server);
+        } catch (SSLException e) {
+            throw new IllegalStateException("TLS 1.3 could not be set up by " + provider, e);
+        }
+    }
+
+    /**
+     * With a key manager, Netty would parse the names of authorities that a server sends, to choose a certificate. Java
+     * needs 30 MB and a tenth of a second for some such names. BoringSSL uses a credential without asking.
+     */
+    private static SslContextBuilder clientWith(NodeCertificate own, SslProvider provider) {
+        SslContextBuilder builder = SslContextBuilder.forClient();
+        return provider == SslProvider.JDK
+                ? builder.keyManager(own.privateKey(), own.certificate())
+                : builder.addCredential(OpenSslCredentialBuilder.forX509(own.privateKey(), own.certificate())
+                        .build());
+    }
+
+    static SslProvider provider() {
+        return OpenSsl.isAvailable() && SslProvider.isTlsv13Supported(SslProvider.OPENSSL)
+                ? SslProvider.OPENSSL
+                : SslProvider.JDK;
+    }
+
+    /**
+     * The peer id that a completed TLS session proves.
+     *
+     * @throws CertificateException if the session does not prove one
+     */
+    public static PeerId remote(SSLSession session) throws CertificateException {
+        if (!session.getProtocol().equals(VERSION)) {
+            throw new CertificateException("the session is not " + VERSION + " but " + session.getProtocol());
+        }
+        try {
+            Certificate[] chain = session.getPeerCertificates();
+            return NodeCertificate.peerOf(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
+        } catch (SSLPeerUnverifiedException | ArrayStoreException e) {
+            throw new CertificateException("the peer sent no certificate", e);
+        }
+    }
+
+    /** Accepts certificates whose key a node key has signed. The handshake checks whether it is the expected node. */
+    private static final class NodeTrustManager extends X509ExtendedTrustManager {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            NodeCertificate.peerOf(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            NodeCertificate.peerOf(chain);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+                throws CertificateException {
+            NodeCertificate.peerOf(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+                throws CertificateException {
+            NodeCertificate.peerOf(chain);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+                throws CertificateException {
+            NodeCertificate.peerOf(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+                throws CertificateException {
+            NodeCertificate.peerOf(chain);
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.quorate.network.transport;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+
+/** Where a connection comes from: the host, and the network that its owner can easily get more hosts of. */
+public record Origin(AddressRange network, AddressRange host) {
+    /** The origin of a connection that has no IP address any more. */
+    public static final Origin UNKNOWN = new Origin(AddressRange.NONE, AddressRange.NONE);
+
+    /** This machine. */
+    public static final Origin LOOPBACK = new Origin(AddressRange.LOOPBACK, AddressRange.LOOPBACK);
+
+    /** An origin that is known by a name only. It has a network and a host of its own. */
+    public static Origin named(String name) {
+        return new Origin(new AddressRange(name), new AddressRange(name));
+    }
+
+    public static Origin of(InetAddress address) {
+        return new Origin(AddressRange.network(address), AddressRange.host(address));
+    }
+
+    /** The origin of a connection with this remote address. */
+    public static Origin of(SocketAddress remote) {
+        return remote instanceof InetSocketAddress socket && !socket.isUnresolved() ? of(socket.getAddress()) : UNKNOWN;
+    }
+}

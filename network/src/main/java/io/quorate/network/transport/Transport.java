@@ -1,0 +1,70 @@
+package io.quorate.network.transport;
+
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.ServerSocketChannel;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.NoRouteToHostException;
+import java.nio.channels.ClosedChannelException;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * A Netty transport: Java NIO or Linux epoll. Epoll needs less processor time per event. It behaves differently in one case:
+ * when the other side half-closes the connection, epoll closes the channel even while auto-read is off. An event loop and its
+ * channels must use the same transport. Thread-safe.
+ *
+ * @param events creates the I/O handler of an event loop
+ * @param listening class of server channels
+ * @param connecting class of client channels
+ */
+public record Transport(
+        Supplier<IoHandlerFactory> events,
+        Class<? extends ServerSocketChannel> listening,
+        Class<? extends SocketChannel> connecting) {
+
+    private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed( with error\\(-?\\d+\\))?: ");
+
+    /** Java NIO, which runs everywhere. */
+    public static final Transport NIO =
+            new Transport(NioIoHandler::newFactory, NioServerSocketChannel.class, NioSocketChannel.class);
+
+    /** Epoll where Netty's native library loads, else NIO. */
+    public static final Transport BEST = Epoll.isAvailable()
+            ? new Transport(EpollIoHandler::newFactory, EpollServerSocketChannel.class, EpollSocketChannel.class)
+            : NIO;
+
+    /** Creates event loops on daemon threads with this name prefix. */
+    public MultiThreadIoEventLoopGroup eventLoops(int threads, String name) {
+        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), events.get());
+    }
+
+    /** Why listening or connecting failed, for the operator. Strips the system call and error number that epoll puts first. */
+    public static String reason(Throwable cause) {
+        String message = cause.getMessage();
+        // Netty adds the address to the message of a cause, also if that has none.
+        if (message == null || message.startsWith("null: ")) {
+            if (cause instanceof NoRouteToHostException) {
+                return "no route to host";
+            }
+            return cause instanceof ClosedChannelException
+                    ? "the connection was closed"
+                    : cause.getClass().getSimpleName();
+        }
+        return SYSTEM_CALL.matcher(message).replaceFirst("");
+    }
+
+    /** Whether listening failed because the port is in use. Each transport throws another exception class for this. */
+    public static boolean isPortInUse(Throwable cause) {
+        return cause instanceof IOException && reason(cause).contains("in use");
+    }
+}

@@ -1,0 +1,104 @@
+package io.quorate.network.http;
+
+import io.quorate.crypto.keystore.PrivateFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Date;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DERSequence;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x509.TBSCertificate;
+import org.bouncycastle.asn1.x509.Time;
+import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+
+/** A private certificate authority, which writes PEM files into a directory. */
+public final class TestAuthority {
+    private static final AlgorithmIdentifier ALGORITHM = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
+    private static final Duration VALIDITY = Duration.ofDays(30);
+
+    private final Path directory;
+    private final String name;
+    private final KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
+    private long serial;
+
+    public TestAuthority(Path directory, String name) throws GeneralSecurityException, IOException {
+        this.directory = directory;
+        this.name = name;
+        Extension authority = Extension.create(Extension.basicConstraints, true, new BasicConstraints(true));
+        Files.writeString(file(), certificate(name, keys.getPublic(), authority));
+    }
+
+    /** The authority's own certificate. */
+    public Path file() {
+        return directory.resolve(name + ".pem");
+    }
+
+    /**
+     * Writes, or replaces, {@code cert.pem} and {@code key.pem}, for {@code localhost} and {@code node.example.org}.
+     *
+     * @param algorithm of the server's key
+     */
+    public TlsPaths issue(String algorithm) throws GeneralSecurityException, IOException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        generator.initialize(algorithm.equals("RSA") ? 2_048 : 256);
+        KeyPair server = generator.generateKeyPair();
+        GeneralNames names = new GeneralNames(new GeneralName[] {
+            new GeneralName(GeneralName.dNSName, "localhost"), new GeneralName(GeneralName.dNSName, "node.example.org")
+        });
+        TlsPaths files = new TlsPaths(directory.resolve("cert.pem"), directory.resolve("key.pem"));
+        Files.writeString(
+                files.certificate(),
+                certificate(
+                        "node", server.getPublic(), Extension.create(Extension.subjectAlternativeName, false, names)));
+        Files.deleteIfExists(files.key());
+        PrivateFile.write(
+                files.key(),
+                pem("PRIVATE KEY", server.getPrivate().getEncoded()).getBytes(StandardCharsets.US_ASCII));
+        return files;
+    }
+
+    private String certificate(String subject, PublicKey key, Extension extension)
+            throws GeneralSecurityException, IOException {
+        V3TBSCertificateGenerator generator = new V3TBSCertificateGenerator();
+        generator.setSerialNumber(new ASN1Integer(++serial));
+        generator.setSignature(ALGORITHM);
+        generator.setIssuer(new X500Name("CN=" + name));
+        generator.setSubject(new X500Name("CN=" + subject));
+        generator.setStartDate(new Time(Date.from(Instant.now().minus(VALIDITY))));
+        generator.setEndDate(new Time(Date.from(Instant.now().plus(VALIDITY))));
+        generator.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(key.getEncoded()));
+        generator.setExtensions(new Extensions(extension));
+        TBSCertificate body = generator.generateTBSCertificate();
+        Signature signer = Signature.getInstance("SHA256withECDSA");
+        signer.initSign(keys.getPrivate());
+        signer.update(body.getEncoded());
+        return pem(
+                "CERTIFICATE",
+                new DERSequence(new ASN1Encodable[] {body, ALGORITHM, new DERBitString(signer.sign())}).getEncoded());
+    }
+
+    private static String pem(String type, byte[] der) {
+        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+        return "-----BEGIN " + type + "-----\n" + lines + "\n-----END " + type + "-----\n";
+    }
+}

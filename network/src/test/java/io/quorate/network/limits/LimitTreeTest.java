@@ -1,0 +1,29 @@
+package io.quorate.network.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.network.memory.MemoryBudget;
+import io.quorate.network.transport.Clocks;
+import io.quorate.protocol.consensus.BlockMemory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class LimitTreeTest {
+    private final LimitTree tree = new LimitTree(Clocks.system(), MemoryBudget.MINIMUM);
+    private final ResourceScope member = ResourceScope.nodesOf("alice");
+
+    /** The protocol's LimitsTest shows that the largest block takes less than this. */
+    @ParameterizedTest
+    @EnumSource(names = {"CONSENSUS_QUEUE", "BULK_QUEUE"})
+    void withTheLeastMemoryAQueueShrinksToTheLargestBlock(Resource queue) {
+        assertThat(tree.capacity(queue).reserve(member, BlockMemory.LARGEST_BLOCK))
+                .isPresent();
+        assertThat(tree.capacity(queue).reserve(member, 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PARTIAL_MESSAGES", "SEND_QUEUE"})
+    void withTheLeastMemoryTheLongestMessageIsReceivedAndSent(Resource buffer) {
+        assertThat(tree.capacity(buffer).reserve(member, 12 << 20)).isPresent();
+    }
+}

@@ -1,6 +1,0 @@
-/**
- * A peer's identity: its key, its certificate for TLS, its address, and the hello that names its chain and its validator.
- * TLS proves a peer's id; nothing that the peer says does. May depend on {@code crypto} and {@code protocol}'s types and codec.
- */
-@org.jspecify.annotations.NullMarked
-package io.quorate.node.p2p.identity;

@@ -69,6 +69,11 @@ final class ModuleContexts {
         }
 
         @Override
+        public boolean isDevelopment() {
+            return host.rules().genesis().development();
+        }
+
+        @Override
         public Access access() {
             return host.rules().genesis().access();
         }

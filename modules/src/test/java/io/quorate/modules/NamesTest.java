@@ -134,9 +134,6 @@ class NamesTest {
             vote("c", "release-7")
         };
         assertThat(refusal(GUEST, forgery)).isEqualTo("UNKNOWN_SENDER");
-        assertThat(chain.fail(BOB, forgery))
-                .as("nor can a member, outside its namespace")
-                .isEqualTo(NOT_OWNER);
 
         chain = chain(LedgerTerms.DEFAULT, Access.OPEN);
         succeed(GUEST, forgery);
@@ -221,20 +218,33 @@ class NamesTest {
 
     @Test
     void anElectorateWithoutAListIsTheOpenersOwn() {
-        chain = chain(LedgerTerms.DEFAULT, Access.OPEN);
         PublicKey ann = register("alice/ann");
         PublicKey ben = register("bob/ben");
-        succeed(GUEST, new RegisterInstance("guest"), open("lunch"));
-        succeed(ALICE, new RegisterInstance("of-alice"), open(RELEASE), open("tea"));
+        succeed(ALICE, open(RELEASE));
 
         assertThat(chain.fail(ben, vote("bob/ben", RELEASE))).isEqualTo(NOT_IN_ELECTORATE);
-        assertThat(chain.fail(GUEST, vote("guest", RELEASE))).isEqualTo(NOT_IN_ELECTORATE);
-        assertThat(chain.fail(ann, vote("alice/ann", "lunch"))).isEqualTo(NOT_IN_ELECTORATE);
-        assertThat(chain.fail(ann, vote("alice/ann", "new"))).isEqualTo(NOT_IN_ELECTORATE);
-        assertThat(chain.fail(ALICE, vote("of-alice", "alice/new"))).isEqualTo(NOT_IN_ELECTORATE);
         succeed(ann, vote("alice/ann", RELEASE));
-        // Outside its namespace a member is a guest.
-        succeed(GUEST, vote("guest", "lunch"), vote("guest", "tea"));
+    }
+
+    @Test
+    void onADevelopmentChainAnyInstanceOpensATopicWithoutASlashAndVotesInIt() {
+        chain = chain(new LedgerTerms(1, 2, 2, 1 << 20, Duration.ZERO, List.of()), Access.MEMBERS);
+        PublicKey ann = register("alice/ann");
+        PublicKey ben = register("bob/ben");
+        succeed(ann, vote("alice/ann", "lunch"));
+        succeed(ben, open("tea"));
+        assertThat(chain.queries().usage("alice").openDecisions()).isOne();
+        assertThat(chain.queries().usage("bob").openDecisions()).isOne();
+
+        succeed(ben, vote("bob/ben", "lunch"), vote("bob/ben", "tea"));
+        succeed(ann, vote("alice/ann", "tea"));
+        assertThat(result("lunch")).contains("approve");
+
+        Operation prune = new QuorumOperation.PruneDecision("lunch");
+        assertThat(chain.fail(BOB, prune)).isEqualTo(NOT_OWNER);
+        assertThat(chain.fail(register("alice/abe", ""), prune)).isEqualTo(NOT_OWNER);
+        succeed(ALICE, prune);
+        succeed(ben, new QuorumOperation.PruneDecision("tea"));
     }
 
     @Test

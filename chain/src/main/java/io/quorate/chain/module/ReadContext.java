@@ -17,6 +17,9 @@ public interface ReadContext extends StateReader {
 
     ChainId chain();
 
+    /** Whether genesis marks the chain as one for development. */
+    boolean isDevelopment();
+
     /** Whether the chain has guests beside its members. */
     Access access();
 

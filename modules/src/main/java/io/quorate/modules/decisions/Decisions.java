@@ -73,8 +73,9 @@ public final class Decisions {
         if (decision.rules().isListed()) {
             return state.get(ELECTORS, key(decision, instance)).map(Elector::of);
         }
-        // members.md, Names: without a list, the opener's own instances (for a guest: guests)
-        return Names.member(instance).equals(decision.opening().member())
+        // ledger.md, Names: without a list, the opener's own instances vote; on a shared topic, all instances do.
+        return Names.member(decision.topic()).isEmpty()
+                        || Names.member(instance).equals(decision.opening().member())
                 ? Optional.of(new Elector(instance, 1))
                 : Optional.empty();
     }

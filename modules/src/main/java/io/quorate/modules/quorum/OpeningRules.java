@@ -1,7 +1,6 @@
 package io.quorate.modules.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.modules.ballots.BallotRule;
@@ -33,7 +32,7 @@ final class OpeningRules {
         List<VotingInstance> listed = rules.electorate().instances().stream()
                 .map(id -> InstanceRules.registered(context, id))
                 .toList();
-        if (!context.mayWrite(operation.decision())) {
+        if (!Topics.mayOpen(context, operation.decision())) {
             throw QuorumFailures.FOREIGN_TOPIC.reject();
         }
         Decisions.find(context, operation.decision()).ifPresent(known -> {
@@ -41,7 +40,12 @@ final class OpeningRules {
         });
         checkDeadline(context, rules);
         List<Elector> electors = VotingWeights.electors(context, rules, listed);
-        Quotas.charge(context, operation.decision(), 0, 1, Charges.of(operation.decision()) + Charges.of(electors));
+        Quotas.charge(
+                context,
+                Topics.holder(context, operation.decision()),
+                0,
+                1,
+                Charges.of(operation.decision()) + Charges.of(electors));
         Decision decision = open(context, operation.decision(), rules, electors);
         new DecisionWriter(context).save(decision);
         return new QuorumResult.Opened(
@@ -76,7 +80,7 @@ final class OpeningRules {
         Opening opening = new Opening(
                 context.getOrDefault(QuorumTables.TOTALS, "").getDecisions(),
                 context.sender(),
-                Holder.of(context, topic).member(),
+                Topics.holder(context, topic).member(),
                 context.height(),
                 context.time(),
                 context.transactionId());
@@ -95,7 +99,13 @@ final class OpeningRules {
     static QuorumResult prune(CallContext context, PruneDecision operation) {
         Decision decision = decision(context, operation.decision());
         // A member's keys change, so any that may write the topic acts as the opener.
-        if (decision.opening().member().isPresent()) {
+        if (Topics.isShared(context, decision.topic())) {
+            boolean isOpenersOperator = context.isOperator()
+                    && context.member().equals(decision.opening().member());
+            if (!isOpenersOperator && !decision.opening().opener().equals(context.sender())) {
+                throw QuorumFailures.NOT_OPENER.reject();
+            }
+        } else if (decision.opening().member().isPresent()) {
             if (!context.mayWrite(decision.topic())) {
                 throw QuorumFailures.FOREIGN_TOPIC.reject();
             }

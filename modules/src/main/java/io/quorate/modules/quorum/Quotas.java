@@ -17,8 +17,12 @@ final class Quotas {
      * @param name a topic that the sender may write, or its instance
      */
     static void charge(CallContext context, String name, long instances, long openDecisions, long bytes) {
+        charge(context, Holder.of(context, name), instances, openDecisions, bytes);
+    }
+
+    static void charge(CallContext context, Holder holder, long instances, long openDecisions, long bytes) {
         QuorumProto.Settings quotas = context.settings(QuorumProto.Settings.class);
-        QuorumProto.Usage now = add(context, Holder.of(context, name).id(), instances, openDecisions, bytes);
+        QuorumProto.Usage now = add(context, holder.id(), instances, openDecisions, bytes);
         if (instances > 0 && now.getInstances() > quotas.getMaxInstances()) {
             throw QuorumFailures.TOO_MANY_INSTANCES.reject(quotas.getMaxInstances());
         }

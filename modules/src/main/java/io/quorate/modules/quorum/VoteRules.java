@@ -1,7 +1,6 @@
 package io.quorate.modules.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.Names;
 import io.quorate.modules.ballots.Origins;
 import io.quorate.modules.decisions.Decision;
@@ -60,10 +59,10 @@ final class VoteRules {
 
     // members.md, Names: only its member creates a topic, and an electorate without a list is that member's own
     private static void checkFirst(CallContext context, CastVote vote) {
-        if (!context.mayWrite(vote.decision())) {
+        if (!Topics.mayOpen(context, vote.decision())) {
             throw QuorumFailures.NOT_OPENED_YET.reject();
         }
-        if (!Holder.of(context, vote.decision()).member().equals(Names.member(vote.instanceId()))) {
+        if (!Topics.holder(context, vote.decision()).member().equals(Names.member(vote.instanceId()))) {
             throw QuorumFailures.NOT_OPENERS_INSTANCE.reject(vote.instanceId());
         }
     }

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A running node with its RPC and metrics servers. */
-final class Servers implements AutoCloseable {
+public final class Servers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
     /** Time for a load balancer to notice that the node is stopping, and then for calls to end; see {@link Daemon}. */
@@ -50,7 +50,13 @@ final class Servers implements AutoCloseable {
         this.metrics = metrics;
     }
 
-    static Servers start(NodeConfig config, Supplier<NodeKeys> keys) {
+    /**
+     * Starts a node and its servers.
+     *
+     * @param keys reads or generates the keys; called once the base path is locked
+     * @throws OperatorException if the node cannot start
+     */
+    public static Servers start(NodeConfig config, Supplier<NodeKeys> keys) {
         return start(config, keys, TokenFile.random());
     }
 
@@ -170,8 +176,16 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    Node node() {
+    public Node node() {
         return node;
+    }
+
+    public InetSocketAddress rpcAddress() {
+        return rpc.address();
+    }
+
+    public InetSocketAddress metricsAddress() {
+        return metrics.address();
     }
 
     private void drain() {

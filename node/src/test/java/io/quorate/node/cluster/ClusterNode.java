@@ -2,24 +2,17 @@ package io.quorate.node.cluster;
 
 import io.quorate.chain.module.Operation;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.crypto.keystore.Keystore;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.network.transport.Clocks;
-import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
-import io.quorate.node.rpc.RpcConfig;
-import io.quorate.node.rpc.builtin.InstanceKeys;
-import io.quorate.node.rpc.server.RpcServer;
+import io.quorate.node.daemon.Servers;
 import io.quorate.node.runtime.Node;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -27,36 +20,27 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 
-/** One run of a member's node in an {@link InProcessCluster}, with its RPC server. A restart creates a new instance. Thread-safe. */
-public final class ClusterNode {
+/**
+ * One run of a member's node in this process, with the same RPC and metrics servers as the daemon has. A restart creates a
+ * new instance. Thread-safe.
+ */
+public final class ClusterNode implements AutoCloseable {
     private static final Duration TRANSACTION_LIFETIME = Duration.ofMinutes(10);
 
-    private final TestMember keys;
+    private final String name;
+    private final Servers servers;
     private final Node node;
-    private final RpcServer rpc;
 
-    ClusterNode(TestMember keys, NodeConfig config) {
-        this.keys = keys;
-        this.node = Node.start(config, () -> NodeKeys.load(config, Map.of()));
-        RpcConfig settings = RpcConfig.at(config.rpc().listen());
-        InstanceKeys instances = new InstanceKeys(
-                Keystore.openLazily(
-                        NodeKeys.directory(config.storage().basePath()).resolve("instances")),
-                Optional.empty(),
-                keys.operator().signer(),
-                Chains.votes(config.genesis()).newest(),
-                settings.calls().instanceKeys());
-        try {
-            this.rpc = RpcServer.start(settings, node, instances, Clocks.system());
-        } catch (IOException e) {
-            node.close();
-            throw new UncheckedIOException(e);
-        }
+    /** Starts a node. Tests call this directly only for a node whose files the commands of {@code quorate} have written. */
+    public ClusterNode(NodeConfig config) {
+        this.name = config.identity().name();
+        this.servers = Servers.start(config, () -> NodeKeys.load(config, Map.of()));
+        this.node = servers.node();
     }
 
     /** The name of the node and of its member. */
     public String name() {
-        return keys.name();
+        return name;
     }
 
     public Node node() {
@@ -68,9 +52,17 @@ public final class ClusterNode {
         return Multiaddr.of(InetAddress.getLoopbackAddress(), node.port()).withPeer(node.peerId());
     }
 
-    /** The URL of the RPC server, which needs no token. */
+    /** The URL of the RPC server. */
     public String rpcUrl() {
-        return "http://127.0.0.1:" + rpc.address().getPort();
+        return "http://127.0.0.1:" + rpcPort();
+    }
+
+    public int rpcPort() {
+        return servers.rpcAddress().getPort();
+    }
+
+    public int metricsPort() {
+        return servers.metricsAddress().getPort();
     }
 
     /** The header of the node's newest final block. */
@@ -97,7 +89,7 @@ public final class ClusterNode {
         BlockTime expiry = new BlockTime(System.currentTimeMillis()).plus(TRANSACTION_LIFETIME);
         return submit(new TransactionBuilder(node.genesis().chain(), expiry)
                 .add(operation)
-                .sign(keys.operator().signer()));
+                .sign(node.keys().account().signer()));
     }
 
     /**
@@ -112,9 +104,10 @@ public final class ClusterNode {
                                 new AssertionError(name() + " refused a transaction: " + refusal.get())));
     }
 
-    void stop() {
-        rpc.close();
-        node.close();
+    /** Stops the node cleanly. For a node of a cluster, call {@link InProcessCluster#stop} instead. */
+    @Override
+    public void close() {
+        servers.close();
     }
 
     @Override

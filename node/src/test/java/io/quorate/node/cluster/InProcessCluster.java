@@ -15,8 +15,10 @@ import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.Status;
 import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -74,6 +76,7 @@ public final class InProcessCluster implements AutoCloseable {
 
     private final Path directory;
     private final Genesis genesis;
+    private final boolean hasDevelopmentKeys;
     private final Map<String, String> commonSettings;
     private final Map<String, TestMember> members = new HashMap<>();
     private final Map<String, Map<String, String>> ownSettings = new HashMap<>();
@@ -89,6 +92,7 @@ public final class InProcessCluster implements AutoCloseable {
         private final Map<TestMember, Long> founders = new LinkedHashMap<>();
         private final List<String> started = new ArrayList<>();
         private final Map<String, String> settings = new HashMap<>();
+        private Optional<byte[]> developmentChain = Optional.empty();
         private Consumer<ObjectNode> genesis = json -> json.put("name", "cluster")
                 .put("development", true)
                 .put("delta", "500ms")
@@ -105,6 +109,28 @@ public final class InProcessCluster implements AutoCloseable {
                 absentValidator(TestMember.of(name), STAKE);
                 started.add(name);
             }
+            return this;
+        }
+
+        /**
+         * Runs an existing chain whose members have the public development keys, and starts the nodes of all its founders.
+         * The chain keeps its id, and so its block interval and epochs. Use this instead of {@link #validators} and {@link
+         * #genesis}.
+         *
+         * @param nameOrFile as for the option {@code --chain}
+         */
+        public Builder developmentChain(String nameOrFile) throws IOException {
+            developmentChain = Optional.of(
+                    Chains.NAMES.contains(nameOrFile)
+                            ? Chains.bytes(nameOrFile)
+                            : Files.readAllBytes(Path.of(nameOrFile)));
+            Chains.load(nameOrFile).members().forEach(founder -> started.add(founder.name()));
+            return this;
+        }
+
+        /** Keeps the nodes of these founders from starting with the cluster. */
+        public Builder absent(String... names) {
+            started.removeAll(List.of(names));
             return this;
         }
 
@@ -126,9 +152,14 @@ public final class InProcessCluster implements AutoCloseable {
             return this;
         }
 
+        /** Writes the genesis file and the keystores, and starts no node. */
+        public InProcessCluster prepare() throws IOException {
+            return new InProcessCluster(this);
+        }
+
         /** Starts the nodes, and returns when they are connected to each other and have finalized a block. */
         public InProcessCluster start() throws IOException, InterruptedException {
-            InProcessCluster cluster = new InProcessCluster(this);
+            InProcessCluster cluster = prepare();
             try {
                 started.forEach(name -> cluster.start(name, Map.of()));
                 cluster.awaitConnected();
@@ -160,7 +191,9 @@ public final class InProcessCluster implements AutoCloseable {
     private InProcessCluster(Builder builder) throws IOException {
         this.directory = Files.createDirectories(builder.directory);
         this.commonSettings = Map.copyOf(builder.settings);
-        this.genesis = GenesisFile.read(Files.write(genesisFile(), builder.genesisFile()));
+        this.hasDevelopmentKeys = builder.developmentChain.isPresent();
+        this.genesis =
+                GenesisFile.read(Files.write(genesisFile(), builder.developmentChain.orElseGet(builder::genesisFile)));
         builder.founders.keySet().forEach(this::storeKeys);
     }
 
@@ -194,7 +227,7 @@ public final class InProcessCluster implements AutoCloseable {
         return directory.resolve("owners").resolve(member + ".json");
     }
 
-    /** The keys with which a member founded the chain or was admitted. */
+    /** The keys with which a member founded the chain or was admitted, unless they are {@link DevelopmentKeys}. */
     public TestMember keys(String member) {
         return Optional.ofNullable(members.get(member))
                 .orElseThrow(() -> new IllegalArgumentException(member + " is not a member of this cluster"));
@@ -222,6 +255,17 @@ public final class InProcessCluster implements AutoCloseable {
         if (running.containsKey(member)) {
             throw new IllegalStateException("the node of " + member + " is already running");
         }
+        Map<String, String> all = new HashMap<>(settings(member));
+        all.putAll(settings);
+        ClusterNode started = new ClusterNode(NodeConfig.of(Settings.of(Optional.empty(), Map.of(), all), Map.of()));
+        started.node().onFinal(() -> true, events::release);
+        ownSettings.put(member, Map.copyOf(settings));
+        running.put(member, started);
+        return started;
+    }
+
+    /** The settings with which a member's node would start now, in this process or in one of its own. */
+    public Map<String, String> settings(String member) {
         Map<String, String> all = new HashMap<>(Map.of(
                 "chain", genesisFile().toString(),
                 "base-path", basePath(member).toString(),
@@ -230,25 +274,23 @@ public final class InProcessCluster implements AutoCloseable {
                 "listen-addr", "127.0.0.1",
                 "port", "0",
                 "rpc-port", "0",
+                "prometheus-port", "0",
                 "memory", "512MB"));
+        if (hasDevelopmentKeys) {
+            all.put("development-key", member);
+        }
         if (!running.isEmpty()) {
             all.put(
                     "bootnodes",
                     nodes().stream().map(node -> node.address().toString()).collect(Collectors.joining(",")));
         }
         all.putAll(commonSettings);
-        all.putAll(settings);
-        ClusterNode started =
-                new ClusterNode(keys(member), NodeConfig.of(Settings.of(Optional.empty(), Map.of(), all), Map.of()));
-        started.node().onFinal(() -> true, events::release);
-        ownSettings.put(member, Map.copyOf(settings));
-        running.put(member, started);
-        return started;
+        return Map.copyOf(all);
     }
 
     /** Stops a member's node cleanly, and keeps its files. */
     public void stop(String member) {
-        node(member).stop();
+        node(member).close();
         running.remove(member);
     }
 

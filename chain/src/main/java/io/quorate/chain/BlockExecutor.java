@@ -14,11 +14,11 @@ import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
@@ -54,7 +54,7 @@ final class BlockExecutor {
         record BlockFull() implements Exclusion {}
 
         /** The balance that must pay for it is used up. Later transactions may still be included. */
-        record OverBudget(Refusal refusal) implements Exclusion {}
+        record OverBudget(Rejection rejection) implements Exclusion {}
     }
 
     /** Begins the block with an upgrade that is due, and its upkeep. The node must have the modules for both. */
@@ -90,7 +90,7 @@ final class BlockExecutor {
         // The work of an omitted transaction counts too, so that the limit bounds a leader's time.
         hasEvidence |= evidence;
         limitedWork += work;
-        Optional<Refusal> unpaid = spending.charge(state, sender, transaction, scope, result);
+        Optional<Rejection> unpaid = spending.charge(state, sender, transaction, scope, result);
         if (unpaid.isPresent()) {
             return unpaid.map(Exclusion.OverBudget::new);
         }

@@ -4,10 +4,10 @@ import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.Payer;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.state.Overlay;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class BlockSpending {
      *
      * @param before the state on which it was executed
      */
-    Optional<Refusal> charge(
+    Optional<Rejection> charge(
             ReadableState before,
             Sender sender,
             Transaction transaction,
@@ -53,21 +53,21 @@ final class BlockSpending {
         if (payer.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Refusal> refusal = spent.containsKey(payer.get()) ? Optional.empty() : refuse(payer.get());
-        if (refusal.isEmpty()) {
+        Optional<Rejection> rejection = spent.containsKey(payer.get()) ? Optional.empty() : check(payer.get());
+        if (rejection.isEmpty()) {
             spent.merge(payer.get(), StorageCosts.bytes(transaction, scope, result), Long::sum);
         } else if (result instanceof TransactionResult.Failed failed) {
-            return refusal.map(why -> new Refusal(
+            return rejection.map(why -> new Rejection(
                     why.code(), "it would fail with " + failed.code() + ", and " + why.message(), why.retryAfter()));
         }
-        return refusal;
+        return rejection;
     }
 
     /** Why a balance cannot pay for anything in this block; empty if it can. */
-    Optional<Refusal> refuse(Payer payer) {
+    Optional<Rejection> check(Payer payer) {
         return parent.usedUpFor(payer, time)
-                .map(wait -> new Refusal(
-                        RefusalCode.BUDGET_EXHAUSTED.name(),
+                .map(wait -> new Rejection(
+                        RejectionCode.BUDGET_EXHAUSTED.name(),
                         "member " + payer.member() + " has used up its storage budget"
                                 + (payer.kind() == Payer.Kind.GOVERNANCE ? " for governance" : "") + " of "
                                 + payer.capacity(parent.budget()) + " bytes in "

@@ -30,20 +30,21 @@ import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Parameters;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -64,34 +65,6 @@ public final class Chain implements Application {
     /** Maximum number of modules. Each may add the work of a transaction to a block, as upkeep. */
     public static final int MAX_MODULES = 16;
 
-    /** Refusal: a query cannot be decoded, or its module finds it malformed. */
-    public static final String MALFORMED_QUERY = "MALFORMED_QUERY";
-
-    /** Refusal: the block's time is after the transaction's expiry. */
-    public static final String EXPIRED = RefusalCode.EXPIRED.name();
-
-    /** Refusal: the expiry lies more than an hour after the block's time. */
-    public static final String EXPIRY_TOO_FAR = RefusalCode.EXPIRY_TOO_FAR.name();
-
-    /** Refusal: a transaction with this id was executed before, or is in the block twice. */
-    public static final String ALREADY_KNOWN = RefusalCode.ALREADY_KNOWN.name();
-
-    /** Refusal: a block has more than {@link Application#MAX_ACCUSATIONS} transactions with evidence. */
-    public static final String TOO_MANY_ACCUSATIONS = "TOO_MANY_ACCUSATIONS";
-
-    /** Refusal: the transactions of a block exceed its work limit. */
-    public static final String BLOCK_WORK_EXCEEDED = "BLOCK_WORK_EXCEEDED";
-
-    /** Refusal: the transaction exceeds the maximum length of transactions without evidence. */
-    public static final String TOO_LONG = RefusalCode.TOO_LONG.name();
-
-    /** Refusal: this node lacks a module that is in force. */
-    public static final String UNSUPPORTED = "UNSUPPORTED";
-
-    private static final Refusal INDEX_UNREADABLE = new Refusal(
-            RefusalCode.INTERNAL.name(),
-            "this node cannot read its transaction index: submit the transaction to another node");
-
     /**
      * Maximum work of the transactions of a block, in the units of {@link Price}. The limits in the header do not bound
      * it: a vote of 20 bytes may rewrite a decision of 4 KiB, and return its value.
@@ -108,7 +81,7 @@ public final class Chain implements Application {
     public sealed interface Answer {
         record Found(Message message) implements Answer {}
 
-        record Refused(Refusal refusal) implements Answer {}
+        record Rejected(Rejection rejection) implements Answer {}
     }
 
     /**
@@ -161,16 +134,16 @@ public final class Chain implements Application {
     }
 
     @Override
-    public Optional<String> unsupported(ReadableState state) {
-        return modules.unsupported(state);
+    public Optional<Rejection> unsupported(ReadableState state) {
+        return modules.unsupported(state).map(Chain::upgradeRequired);
     }
 
     /**
      * Why this node is not ready for an upgrade, as a line that says what to do: it lacks code, or the latest call of
      * {@link #tryUpgrade} has failed. Empty if neither is the case.
      */
-    public Optional<String> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
-        return modules.unsupported(state, upgrade);
+    public Optional<Rejection> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
+        return modules.unsupported(state, upgrade).map(Chain::upgradeRequired);
     }
 
     /**
@@ -184,8 +157,12 @@ public final class Chain implements Application {
         return modules.tryUpgrade(state, upgrade);
     }
 
-    private Refusal unsupportedRefusal(ReadableState state) {
-        return new Refusal(UNSUPPORTED, unsupported(state).orElse("this node lacks a module"));
+    private static Rejection upgradeRequired(String remedy) {
+        return new Rejection(RejectionCode.UPGRADE_REQUIRED, remedy);
+    }
+
+    private Rejection missingModule(ReadableState state) {
+        return unsupported(state).orElseGet(() -> upgradeRequired("this node lacks a module"));
     }
 
     /**
@@ -216,16 +193,16 @@ public final class Chain implements Application {
     public Answer query(ReadableState state, Height height, BlockTime time, String module, ByteString request) {
         Optional<Router> router = modules.of(state);
         if (router.isEmpty()) {
-            return new Answer.Refused(unsupportedRefusal(state));
+            return new Answer.Rejected(missingModule(state));
         }
         try {
             return router.get()
                     .host(module)
                     .map(host -> host.query(new ExecutionScope(state), height, time, request))
-                    .orElseGet(() -> new Answer.Refused(new Refusal(
+                    .orElseGet(() -> new Answer.Rejected(new Rejection(
                             ChainFailures.UNKNOWN_MODULE.code(), "no module of this name answers queries")));
         } catch (RejectedException e) {
-            return new Answer.Refused(refusal(e));
+            return new Answer.Rejected(rejection(e));
         }
     }
 
@@ -243,34 +220,12 @@ public final class Chain implements Application {
     private Outcome execute(
             boolean proposing, MerkleState parent, BlockContext context, List<Transaction> transactions) {
         unsupported(parent).ifPresent(reason -> {
-            throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason);
+            throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason.message());
         });
-        Set<TransactionId> ids = new LinkedHashSet<>();
-        Set<TransactionId> unindexed = new LinkedHashSet<>();
-        int accusations = 0;
-        for (Transaction transaction : transactions) {
-            Optional<Refusal> refusal = refuse(parent, context.time(), transaction);
-            if (refusal.equals(Optional.of(INDEX_UNREADABLE))) {
-                unindexed.add(transaction.id());
-                refusal = refuseSender(parent, transaction);
-            }
-            if (refusal.isPresent()) {
-                return new Outcome.Invalid(refusal.get());
-            }
-            if (!ids.add(transaction.id())) {
-                return new Outcome.Invalid(new Refusal(ALREADY_KNOWN, transaction + " is in the block more than once"));
-            }
-            accusations += isAccusation(transaction) ? 1 : 0;
-            if (accusations > MAX_ACCUSATIONS) {
-                return new Outcome.Invalid(new Refusal(
-                        TOO_MANY_ACCUSATIONS,
-                        "more than " + MAX_ACCUSATIONS + " transactions of the block bring evidence"));
-            }
-        }
-        Optional<TransactionId> replayed = TransactionWindow.findListed(parent, unindexed);
-        if (replayed.isPresent()) {
-            return new Outcome.Invalid(
-                    new Refusal(ALREADY_KNOWN, "transaction " + replayed.get() + " has executed before"));
+        Optional<Rejection> invalid =
+                checkTransactions(parent, context.time(), transactions).or(() -> checkReplays(parent, transactions));
+        if (invalid.isPresent()) {
+            return new Outcome.Invalid(invalid.get());
         }
         BlockExecutor block = new BlockExecutor(parent, modules, context, spending(parent, context.time()));
         if (proposing) {
@@ -282,14 +237,69 @@ public final class Chain implements Application {
             if (exclusion.isPresent()) {
                 return new Outcome.Invalid(
                         exclusion.get() instanceof Exclusion.OverBudget unpaid
-                                ? unpaid.refusal()
-                                : new Refusal(
-                                        BLOCK_WORK_EXCEEDED,
+                                ? unpaid.rejection()
+                                : new Rejection(
+                                        BlockDefect.BLOCK_WORK_EXCEEDED,
                                         transaction + " takes the block over its limit of " + MAX_BLOCK_WORK
                                                 + " units of work"));
             }
         }
         return block.finish(rules.genesis());
+    }
+
+    /** Checks the transactions of a block against every rule that needs neither their execution nor the index. */
+    private Optional<Rejection> checkTransactions(
+            ReadableState parent, BlockTime time, List<Transaction> transactions) {
+        Set<TransactionId> ids = new LinkedHashSet<>();
+        int accusations = 0;
+        for (Transaction transaction : transactions) {
+            Optional<Rejection> rejection =
+                    checkExpiryAndSize(time, transaction).or(() -> checkSenderAndBalance(parent, time, transaction));
+            if (rejection.isPresent()) {
+                return rejection;
+            }
+            if (!ids.add(transaction.id())) {
+                return Rejection.because(RejectionCode.ALREADY_KNOWN, transaction + " is in the block more than once");
+            }
+            accusations += isAccusation(transaction) ? 1 : 0;
+            if (accusations > MAX_ACCUSATIONS) {
+                return Rejection.because(
+                        BlockDefect.TOO_MANY_ACCUSATIONS,
+                        "more than " + MAX_ACCUSATIONS + " transactions of the block bring evidence");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Checks that no transaction of a block has executed before. All nodes must agree on the result, so a node that cannot
+     * read its index searches the state for those transactions instead. That is slow, and is done once for the block.
+     */
+    private static Optional<Rejection> checkReplays(MerkleState parent, List<Transaction> transactions) {
+        Set<TransactionId> unindexed = new LinkedHashSet<>();
+        for (Transaction transaction : transactions) {
+            try {
+                Optional<Rejection> replay = checkReplay(parent, transaction);
+                if (replay.isPresent()) {
+                    return replay;
+                }
+            } catch (StorageException e) {
+                unindexed.add(transaction.id());
+            }
+        }
+        return TransactionWindow.findListed(parent, unindexed)
+                .map(id -> new Rejection(RejectionCode.ALREADY_KNOWN, "transaction " + id + " has executed before"));
+    }
+
+    /**
+     * Checks in the transaction index that a transaction has not executed before.
+     *
+     * @throws StorageException if the index cannot be read
+     */
+    private static Optional<Rejection> checkReplay(ReadableState parent, Transaction transaction) {
+        return TransactionWindow.contains(parent, transaction.id())
+                ? Rejection.because(RejectionCode.ALREADY_KNOWN, transaction + " has executed before")
+                : Optional.empty();
     }
 
     /** Fills a leader's block. It omits what cannot be paid for, and what exceeds its member's share of the work. */
@@ -311,13 +321,32 @@ public final class Chain implements Application {
 
     // ledger.md, Transactions: at most once, and only up to its expiry, at most 1 h of block time ahead
     @Override
-    public Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction) {
+    public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
+        try {
+            Optional<Rejection> rejection =
+                    checkExpiryAndSize(time, transaction).or(() -> checkReplay(parent, transaction));
+            if (rejection.isPresent()) {
+                return rejection;
+            }
+        } catch (StorageException e) {
+            // Most of the index is history, whose damage must not stop the node. A single transaction is not worth a
+            // search of the state, since another node can take it.
+            return Rejection.because(
+                    RejectionCode.INTERNAL,
+                    "this node cannot read its transaction index: submit the transaction to another node");
+        }
+        return checkSenderAndBalance(parent, time, transaction);
+    }
+
+    private Optional<Rejection> checkExpiryAndSize(BlockTime time, Transaction transaction) {
         if (time.isAfter(transaction.expiry())) {
-            return Optional.of(new Refusal(EXPIRED, transaction + " expired before the time of the block"));
+            return Optional.of(
+                    new Rejection(RejectionCode.EXPIRED, transaction + " expired before the time of the block"));
         }
         if (transaction.expiry().isAfter(time.plus(TransactionWindow.MAX_AHEAD))) {
-            return Optional.of(new Refusal(
-                    EXPIRY_TOO_FAR, transaction + " expires more than an hour after the time of the block"));
+            return Optional.of(new Rejection(
+                    RejectionCode.EXPIRY_TOO_FAR,
+                    transaction + " expires more than an hour after the time of the block"));
         }
         if (transaction.size() > Transaction.MAX_BYTES
                 && (transaction.size() > rules.verifier().maxAccusationBytes()
@@ -325,32 +354,27 @@ public final class Chain implements Application {
                         || check(modules.newest(), transaction, operation -> {}).isPresent())) {
             return Optional.of(tooLong(transaction));
         }
-        try {
-            if (TransactionWindow.contains(parent, transaction.id())) {
-                return Optional.of(new Refusal(ALREADY_KNOWN, transaction + " has executed before"));
-            }
-        } catch (StorageException e) {
-            // Most of the index is history, whose damage must not stop the node. Only a block is worth a search of the
-            // leaves.
-            return Optional.of(INDEX_UNREADABLE);
-        }
+        return Optional.empty();
+    }
+
+    private Optional<Rejection> checkSenderAndBalance(ReadableState parent, BlockTime time, Transaction transaction) {
         Sender sender = new Members(parent).sender(transaction.sender());
         return denial(sender, transaction)
                 .or(() -> sender.active()
-                        .flatMap(key -> refuseUsedUp(
+                        .flatMap(key -> checkBalance(
                                 parent, time, Payer.general(key.member().getName())))
                         // Only its execution shows who pays for a transaction of a lane.
                         .filter(usedUp -> !SenderRights.isInLane(sender, transaction)));
     }
 
     @Override
-    public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
+    public Optional<Rejection> checkSender(ReadableState state, Transaction transaction) {
         return denial(new Members(state).sender(transaction.sender()), transaction);
     }
 
-    private Optional<Refusal> denial(Sender sender, Transaction transaction) {
+    private Optional<Rejection> denial(Sender sender, Transaction transaction) {
         return SenderRights.denial(rules.genesis().access(), sender, transaction)
-                .map(Chain::refusal);
+                .map(Chain::rejection);
     }
 
     /** The members' balances on a state, under the budget of the block that follows it. */
@@ -362,17 +386,17 @@ public final class Chain implements Application {
         return new BlockSpending(balances(parent), time);
     }
 
-    private Optional<Refusal> refuseUsedUp(ReadableState state, BlockTime time, Payer payer) {
+    private Optional<Rejection> checkBalance(ReadableState state, BlockTime time, Payer payer) {
         // This runs for every transaction, so it reads the parameters only if they can matter.
-        return Balances.wasUsedUp(state, payer) ? spending(state, time).refuse(payer) : Optional.empty();
+        return Balances.wasUsedUp(state, payer) ? spending(state, time).check(payer) : Optional.empty();
     }
 
     @Override
-    public Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
+    public Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
         Sender sender = new Members(state).sender(transaction.sender());
-        Optional<Refusal> usedUp = sender.active().stream()
+        Optional<Rejection> usedUp = sender.active().stream()
                 .flatMap(key -> StorageCosts.possiblePayers(key, transaction).stream())
-                .flatMap(payer -> refuseUsedUp(state, time, payer).stream())
+                .flatMap(payer -> checkBalance(state, time, payer).stream())
                 .findFirst();
         if (usedUp.isEmpty() || !SenderRights.isInLane(sender, transaction)) {
             return usedUp;
@@ -385,8 +409,8 @@ public final class Chain implements Application {
             // The owner pays whatever the outcome. This spares a trial, which for an approval may take all the work of
             // a transaction.
             if (!StorageCosts.onlyRevokes(request)
-                    && refuseOwnerRequest(state, time, signed.get()).isEmpty()) {
-                return refuseUsedUp(state, time, Payer.governance(request.getMember()));
+                    && checkOwnerRequest(state, time, signed.get()).isEmpty()) {
+                return checkBalance(state, time, Payer.governance(request.getMember()));
             }
         }
         return modules.of(state).flatMap(router -> {
@@ -401,7 +425,7 @@ public final class Chain implements Application {
      * Why a well-formed owner request is not authentic on a state, so that no node should carry it; empty if it is. Its
      * actions may still fail.
      */
-    public Optional<Refusal> refuseOwnerRequest(
+    public Optional<Rejection> checkOwnerRequest(
             ReadableState state, BlockTime time, GovernanceProto.SignedOwnerRequest signed) {
         try {
             OwnerAuthentication.requireSigned(
@@ -411,7 +435,7 @@ public final class Chain implements Application {
                     rules.schemes());
             return Optional.empty();
         } catch (RejectedException e) {
-            return Optional.of(refusal(e));
+            return Optional.of(rejection(e));
         }
     }
 
@@ -429,7 +453,7 @@ public final class Chain implements Application {
     }
 
     /** Checks the operations without state, and passes on those that are valid. */
-    private Optional<Refusal> check(Router router, Transaction transaction, Consumer<ChainProto.Operation> valid) {
+    private Optional<Rejection> check(Router router, Transaction transaction, Consumer<ChainProto.Operation> valid) {
         if (transaction.size() > Transaction.MAX_BYTES && !isAccusation(transaction)) {
             return Optional.of(tooLong(transaction));
         }
@@ -442,27 +466,28 @@ public final class Chain implements Application {
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(
-                    new Refusal(ChainFailures.MALFORMED_OPERATION.code(), "malformed operation: " + e.getMessage()));
+                    new Rejection(ChainFailures.MALFORMED_OPERATION.code(), "malformed operation: " + e.getMessage()));
         } catch (RejectedException e) {
-            return Optional.of(refusal(e));
+            return Optional.of(rejection(e));
         }
     }
 
     /** Only evidence may exceed the normal length: it may contain the longest normal transaction, or two certificates. */
-    private static Refusal tooLong(Transaction transaction) {
-        return new Refusal(
-                TOO_LONG, transaction + " has " + transaction.size() + " bytes, at most " + Transaction.MAX_BYTES);
+    private static Rejection tooLong(Transaction transaction) {
+        return new Rejection(
+                RejectionCode.TOO_LONG,
+                transaction + " has " + transaction.size() + " bytes, at most " + Transaction.MAX_BYTES);
     }
 
     @Override
-    public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
+    public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
         Optional<Router> found = modules.of(last);
         if (found.isEmpty()) {
-            return Optional.of(unsupportedRefusal(last));
+            return Optional.of(missingModule(last));
         }
         Router router = found.get();
         Map<String, List<ByteString>> calls = new LinkedHashMap<>();
-        Optional<Refusal> invalid = check(
+        Optional<Rejection> invalid = check(
                 router,
                 transaction,
                 operation -> calls.computeIfAbsent(operation.getModule(), name -> new ArrayList<>())
@@ -484,10 +509,11 @@ public final class Chain implements Application {
             }
             ExecutionScope scope = new ExecutionScope(last);
             calls.forEach((name, own) -> router.host(name).ifPresent(host -> host.admit(scope, time, own)));
-            // The caller has asked refuse about all other transactions, with a later time than that of the last block.
-            return share(last, transaction).lane() ? refuseOverBudget(last, time, transaction) : Optional.empty();
+            // The caller has called checkInclusion for all other transactions, with a later time than that of the last
+            // block.
+            return share(last, transaction).lane() ? checkBudget(last, time, transaction) : Optional.empty();
         } catch (RejectedException e) {
-            return Optional.of(refusal(e));
+            return Optional.of(rejection(e));
         }
     }
 
@@ -507,16 +533,16 @@ public final class Chain implements Application {
      * punished.
      */
     @Override
-    public Optional<Refusal> refuse(ReadableState state, BlockTime time, Evidence evidence) {
+    public Optional<Rejection> checkEvidence(ReadableState state, BlockTime time, Evidence evidence) {
         try {
             EvidenceRules.check(state, time, evidence);
             return Optional.empty();
         } catch (RejectedException e) {
-            return Optional.of(refusal(e));
+            return Optional.of(rejection(e));
         }
     }
 
-    private static Refusal refusal(RejectedException rejection) {
-        return new Refusal(rejection.failure().code(), rejection.getMessage());
+    private static Rejection rejection(RejectedException rejection) {
+        return new Rejection(rejection.failure().code(), rejection.getMessage());
     }
 }

@@ -12,10 +12,11 @@ import io.quorate.chain.state.Overlay;
 import io.quorate.chain.store.TableReader;
 import io.quorate.chain.store.TableStore;
 import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Objects;
@@ -135,8 +136,8 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
                 machineFault(e).ifPresent(fault -> {
                     throw fault;
                 });
-                return new Chain.Answer.Refused(
-                        new Refusal(Chain.MALFORMED_QUERY, "malformed query: " + e.getMessage()));
+                return new Chain.Answer.Rejected(
+                        new Rejection(RejectionCode.MALFORMED_QUERY, "malformed query: " + e.getMessage()));
             }
         });
     }

@@ -309,7 +309,7 @@ final class MemberChain {
     String send(String key, Operation... operations) {
         Outcome outcome = block(false, transaction(key, operations));
         return outcome instanceof Outcome.Invalid invalid
-                ? "invalid block: " + invalid.refusal().code()
+                ? "invalid block: " + invalid.rejection().code()
                 : code(((Execution) outcome).results().get(0));
     }
 

@@ -36,6 +36,7 @@ import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
@@ -279,8 +280,8 @@ class MemberKeysTest {
                 new SubmitEvidence(Evidence.of(forged.get(0), forged.get(1)).orElseThrow()));
 
         assertThat(junk.size()).isGreaterThan(Transaction.MAX_BYTES);
-        assertThat(chain.chain.withhold(chain.state(), chain.time, junk))
-                .map(Application.Refusal::code)
+        assertThat(chain.chain.checkAdmission(chain.state(), chain.time, junk))
+                .map(Rejection::code)
                 .contains("INVALID_EVIDENCE");
     }
 

@@ -30,7 +30,6 @@ import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.tree.Bucket;
@@ -41,6 +40,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -236,8 +236,8 @@ class ModuleFaultsTest {
     @Test
     void aLinkageErrorInACheckIsRefusedAtAdmissionAndFailsInABlock() {
         assertThat(Failure.of(failureOf(call("unlinked")))).isEqualTo(ChainFailures.MODULE_ERROR.with());
-        assertThat(chain.withhold(state, NOW, transaction(call("unlinked"))))
-                .map(Refusal::code)
+        assertThat(chain.checkAdmission(state, NOW, transaction(call("unlinked"))))
+                .map(Rejection::code)
                 .contains("MODULE_ERROR");
     }
 
@@ -257,8 +257,8 @@ class ModuleFaultsTest {
     void aQueryHasAWorkLimit() {
         assertThat(chain.query(state, Height.ZERO, NOW, "m", ByteString.EMPTY))
                 .isInstanceOfSatisfying(
-                        Chain.Answer.Refused.class,
-                        refused -> assertThat(refused.refusal().code()).isEqualTo("WORK_LIMIT_EXCEEDED"));
+                        Chain.Answer.Rejected.class,
+                        refused -> assertThat(refused.rejection().code()).isEqualTo("WORK_LIMIT_EXCEEDED"));
     }
 
     @Test
@@ -283,8 +283,8 @@ class ModuleFaultsTest {
                         Stream.of(call("malformed"), Operation.of("m", deep).encode(), moduleLast)))
                 .allSatisfy(operation -> {
                     assertThat(failureOf(operation).code()).isEqualTo("MALFORMED_OPERATION");
-                    assertThat(chain.withhold(state, NOW, transaction(operation)))
-                            .map(Refusal::code)
+                    assertThat(chain.checkAdmission(state, NOW, transaction(operation)))
+                            .map(Rejection::code)
                             .contains("MALFORMED_OPERATION");
                 });
     }
@@ -327,7 +327,7 @@ class ModuleFaultsTest {
             };
             assertThat(execute(transaction(FAULTY))).isInstanceOf(Application.Outcome.Invalid.class);
         }
-        assertThat(new GuardedApplication(chain).withhold(state, NOW, transaction(call("overflow"))))
+        assertThat(new GuardedApplication(chain).checkAdmission(state, NOW, transaction(call("overflow"))))
                 .isPresent();
     }
 

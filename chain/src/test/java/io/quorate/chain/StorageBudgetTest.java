@@ -17,8 +17,8 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -62,10 +62,10 @@ class StorageBudgetTest {
         assertThat(balance(GENERAL)).isNegative();
     }
 
-    private Optional<Refusal> admission(Transaction transaction) {
+    private Optional<Rejection> admission(Transaction transaction) {
         return chain.chain
-                .refuse(chain.state(), chain.time, transaction)
-                .or(() -> chain.chain.withhold(chain.state(), chain.time, transaction));
+                .checkInclusion(chain.state(), chain.time, transaction)
+                .or(() -> chain.chain.checkAdmission(chain.state(), chain.time, transaction));
     }
 
     private static void setAddresses(OwnerAction.Builder action) {
@@ -200,7 +200,7 @@ class StorageBudgetTest {
 
         useUp("d operator");
         for (Operation operation : failing) {
-            assertThat(admission(chain.transaction("d operator", operation)).map(Refusal::code))
+            assertThat(admission(chain.transaction("d operator", operation)).map(Rejection::code))
                     .contains("BUDGET_EXHAUSTED");
             assertThat(chain.send("d operator", operation)).isEqualTo(INVALID);
         }

@@ -83,14 +83,14 @@ class UpgradeTest {
         assertThat(chain.chain.unsupported(chain.state())).isEmpty();
         chain.endEpoch();
 
-        assertThat(chain.chain.unsupported(chain.state()).orElseThrow())
+        assertThat(chain.chain.unsupported(chain.state()).orElseThrow().message())
                 .startsWith("upgrade next needs version 2 of module notes");
         assertThatIllegalStateException().isThrownBy(() -> chain.block(false));
 
         chain.install(new Notes(2));
         assertThat(versionInNextEpoch()).isEqualTo("v2");
         chain.install();
-        assertThat(chain.chain.unsupported(chain.state()).orElseThrow())
+        assertThat(chain.chain.unsupported(chain.state()).orElseThrow().message())
                 .startsWith("the chain needs version 2 of module notes");
     }
 
@@ -101,7 +101,7 @@ class UpgradeTest {
         declareReady("a", "b", "c");
         chain.endEpoch();
 
-        assertThat(chain.chain.unsupported(chain.state()).orElseThrow())
+        assertThat(chain.chain.unsupported(chain.state()).orElseThrow().message())
                 .startsWith("upgrade next needs protocol version 2: install");
     }
 
@@ -162,7 +162,10 @@ class UpgradeTest {
         scheduleMigration(store -> store.get(Notes.NOTES, "b/x").orElseThrow());
 
         assertThat(chain.chain.tryUpgrade(chain.state(), scheduled())).isFalse();
-        assertThat(chain.chain.unsupported(chain.state(), scheduled()).orElseThrow())
+        assertThat(chain.chain
+                        .unsupported(chain.state(), scheduled())
+                        .orElseThrow()
+                        .message())
                 .startsWith("a trial migration of upgrade next failed with MODULE_ERROR");
 
         chain.send("b operator", write("b/x"));
@@ -180,7 +183,10 @@ class UpgradeTest {
         });
 
         assertThat(chain.chain.tryUpgrade(chain.state(), scheduled())).isFalse();
-        assertThat(chain.chain.unsupported(chain.state(), scheduled()).orElseThrow())
+        assertThat(chain.chain
+                        .unsupported(chain.state(), scheduled())
+                        .orElseThrow()
+                        .message())
                 .contains("StackOverflowError");
     }
 

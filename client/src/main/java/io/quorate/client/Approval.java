@@ -13,7 +13,7 @@ public sealed interface Approval {
     record NotMet(Outcome.Proven proof, Demand demand, String reason) implements Approval {}
 
     /** The receipt proves nothing. */
-    record Unproven(Outcome.Refused refusal) implements Approval {}
+    record Unproven(Outcome.Unproven refusal) implements Approval {}
 
     /** The demands on a verified receipt, in the order in which they are checked. */
     enum Demand {

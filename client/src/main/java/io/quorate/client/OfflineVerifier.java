@@ -59,7 +59,7 @@ public final class OfflineVerifier {
         try {
             receipt = ReceiptJson.read(bytes);
         } catch (IllegalArgumentException e) {
-            return new Outcome.Refused(Check.FORM, "not a valid receipt: " + e.getMessage());
+            return new Outcome.Unproven(Check.FORM, "not a valid receipt: " + e.getMessage());
         }
         return verifier.verify(receipt, pin);
     }

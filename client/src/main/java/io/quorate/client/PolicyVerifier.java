@@ -55,7 +55,7 @@ public final class PolicyVerifier {
 
     private Approval judge(Outcome outcome, String topic, String expected) {
         if (!(outcome instanceof Outcome.Proven proof)) {
-            return new Approval.Unproven((Outcome.Refused) outcome);
+            return new Approval.Unproven((Outcome.Unproven) outcome);
         }
         if (!new About.Decision(topic).fits(proof.claim())) {
             return new Approval.NotMet(proof, Demand.TOPIC, "the receipt is not of the decision " + Quoted.of(topic));

@@ -152,7 +152,7 @@ class OfflineVerifierTest {
                         proven -> assertThat(proven.pinned()).isTrue());
         assertThat(verifier.verify(ReceiptJson.write(receipt), Optional.empty()))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        Outcome.Unproven.class,
                         refused -> assertThat(refused.check()).isEqualTo(Check.START));
     }
 
@@ -165,7 +165,7 @@ class OfflineVerifierTest {
 
         assertThat(new OfflineVerifier(foreign).verify(chain.receipt("decision", "upgrade-7"), Optional.empty()))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        Outcome.Unproven.class,
                         refused -> assertThat(refused.check()).isEqualTo(Check.CHAIN));
     }
 

@@ -122,8 +122,8 @@ class ReceiptJsonTest {
                 Outcome outcome = verify(flipped);
                 assertThat(outcome)
                         .as("bit %d: %s", bit, new String(flipped, StandardCharsets.UTF_8))
-                        .isInstanceOf(Outcome.Refused.class);
-                refusals.merge(((Outcome.Refused) outcome).check(), 1, Integer::sum);
+                        .isInstanceOf(Outcome.Unproven.class);
+                refusals.merge(((Outcome.Unproven) outcome).check(), 1, Integer::sum);
             }
         }
         assertThat(refusals)
@@ -165,7 +165,7 @@ class ReceiptJsonTest {
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
             byte[] flipped = bytes.clone();
             flipped[bit / 8] ^= (byte) (1 << (bit % 8));
-            assertThat(verify(flipped)).as("bit %d", bit).isInstanceOf(Outcome.Refused.class);
+            assertThat(verify(flipped)).as("bit %d", bit).isInstanceOf(Outcome.Unproven.class);
         }
     }
 
@@ -192,7 +192,7 @@ class ReceiptJsonTest {
             assertThat(VERIFIER.verify(unsealed.sealed(StoredForms.seal(unsealed)), Optional.empty()))
                     .as(other.toString())
                     .isInstanceOfSatisfying(
-                            Outcome.Refused.class,
+                            Outcome.Unproven.class,
                             refused -> assertThat(refused.check()).isEqualTo(Check.PROOF));
         }
     }
@@ -203,7 +203,7 @@ class ReceiptJsonTest {
             for (int bit = 0; bit < 8; bit++) {
                 byte[] flipped = json.clone();
                 flipped[at] ^= (byte) (1 << bit);
-                assertThat(verify.apply(flipped)).as("byte %d, bit %d", at, bit).isInstanceOf(Outcome.Refused.class);
+                assertThat(verify.apply(flipped)).as("byte %d, bit %d", at, bit).isInstanceOf(Outcome.Unproven.class);
             }
         }
     }
@@ -261,7 +261,7 @@ class ReceiptJsonTest {
             assertThat(verify(other.getBytes(StandardCharsets.UTF_8)))
                     .as(other)
                     .isInstanceOfSatisfying(
-                            Outcome.Refused.class,
+                            Outcome.Unproven.class,
                             refused -> assertThat(refused.check()).isEqualTo(Check.FORM));
         }
     }

@@ -583,7 +583,7 @@ class LyingNodeTest {
             return result;
         });
         assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))
-                .isInstanceOf(Outcome.Refused.class);
+                .isInstanceOf(Outcome.Unproven.class);
 
         byzantine().change("tx.wait", result -> result.put("id", "66".repeat(32)));
         assertThatThrownBy(() -> client.await(transaction, Duration.ZERO))

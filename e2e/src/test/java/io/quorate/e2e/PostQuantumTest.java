@@ -144,7 +144,7 @@ class PostQuantumTest {
             flipped[bit / 8] ^= (byte) (1 << (bit % 8));
             assertThat(verifier.verify(flipped, Optional.empty()))
                     .as("bit %d", bit)
-                    .isInstanceOfSatisfying(Outcome.Refused.class, refused -> {
+                    .isInstanceOfSatisfying(Outcome.Unproven.class, refused -> {
                         assertThat(refused.reason()).isNotEmpty();
                         checks.add(refused.check());
                     });

@@ -44,7 +44,7 @@ public final class VoteAndVerify {
         Outcome outcome = verifier.verify(receipt, Optional.empty());
         if (outcome instanceof Outcome.Proven proven) {
             System.out.println("proven: " + Statement.of(proven, verifier.schemas()));
-        } else if (outcome instanceof Outcome.Refused refused) {
+        } else if (outcome instanceof Outcome.Unproven refused) {
             System.out.println("refused at " + refused.check() + ": " + refused.reason());
         }
     }

@@ -2,11 +2,11 @@ package io.quorate.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.Chain;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation.Leave;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Evidence.ConflictingVotes;
@@ -46,7 +46,7 @@ class AccusationLimitTest {
         assertThat(chain.outcome(accusations(Application.MAX_ACCUSATIONS + 1)))
                 .isInstanceOfSatisfying(
                         Application.Outcome.Invalid.class,
-                        it -> assertThat(it.refusal().code()).isEqualTo(Chain.TOO_MANY_ACCUSATIONS));
+                        it -> assertThat(it.rejection().code()).isEqualTo(BlockDefect.TOO_MANY_ACCUSATIONS.name()));
     }
 
     @Test

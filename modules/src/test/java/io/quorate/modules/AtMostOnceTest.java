@@ -3,7 +3,6 @@ package io.quorate.modules;
 import static io.quorate.modules.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.Chain;
 import io.quorate.chain.staking.Production;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.Space;
@@ -13,7 +12,6 @@ import io.quorate.modules.values.KvOperation;
 import io.quorate.modules.values.KvOperation.PutValue;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
@@ -22,6 +20,8 @@ import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
@@ -44,8 +44,8 @@ class AtMostOnceTest {
         Transaction transaction = chain.transaction(ANNA, OPERATION);
         chain.block(transaction);
 
-        assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
-        assertThat(invalid(chain.time(), List.of(transaction))).isEqualTo(Chain.ALREADY_KNOWN);
+        assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
+        assertThat(invalid(chain.time(), List.of(transaction))).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
     }
 
     @Test
@@ -53,15 +53,16 @@ class AtMostOnceTest {
         Transaction transaction = chain.transaction(ANNA, new KvOperation.DeleteValue("missing", Optional.empty()));
         chain.block(transaction);
 
-        assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
+        assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
     }
 
     @Test
     void aBlockWithADuplicateTransactionIsInvalid() {
         Transaction transaction = chain.transaction(ANNA, OPERATION);
 
-        assertThat(invalid(chain.time(), List.of(transaction, transaction))).isEqualTo(Chain.ALREADY_KNOWN);
-        assertThat(chain.ledger().refuse(chain.state(), chain.time(), transaction))
+        assertThat(invalid(chain.time(), List.of(transaction, transaction)))
+                .isEqualTo(RejectionCode.ALREADY_KNOWN.name());
+        assertThat(chain.ledger().checkInclusion(chain.state(), chain.time(), transaction))
                 .isEmpty();
     }
 
@@ -71,9 +72,10 @@ class AtMostOnceTest {
         BlockTime expiry = transaction.expiry();
         BlockTime later = expiry.plus(Duration.ofMillis(1));
 
-        assertThat(chain.ledger().refuse(chain.state(), expiry, transaction)).isEmpty();
-        assertThat(refusal(later, transaction)).isEqualTo(Chain.EXPIRED);
-        assertThat(invalid(later, List.of(transaction))).isEqualTo(Chain.EXPIRED);
+        assertThat(chain.ledger().checkInclusion(chain.state(), expiry, transaction))
+                .isEmpty();
+        assertThat(rejection(later, transaction)).isEqualTo(RejectionCode.EXPIRED.name());
+        assertThat(invalid(later, List.of(transaction))).isEqualTo(RejectionCode.EXPIRED.name());
         chain.block(expiry, List.of(transaction));
     }
 
@@ -83,10 +85,11 @@ class AtMostOnceTest {
         Transaction longer = chain.transaction(ANNA, hour.expiry().plus(Duration.ofMillis(1)), OPERATION);
         Transaction never = chain.transaction(ANNA, new BlockTime(Long.MAX_VALUE), OPERATION);
 
-        assertThat(chain.ledger().refuse(chain.state(), chain.time(), hour)).isEmpty();
-        assertThat(refusal(chain.time(), longer)).isEqualTo(Chain.EXPIRY_TOO_FAR);
-        assertThat(refusal(chain.time(), never)).isEqualTo(Chain.EXPIRY_TOO_FAR);
-        assertThat(invalid(chain.time(), List.of(longer))).isEqualTo(Chain.EXPIRY_TOO_FAR);
+        assertThat(chain.ledger().checkInclusion(chain.state(), chain.time(), hour))
+                .isEmpty();
+        assertThat(rejection(chain.time(), longer)).isEqualTo(RejectionCode.EXPIRY_TOO_FAR.name());
+        assertThat(rejection(chain.time(), never)).isEqualTo(RejectionCode.EXPIRY_TOO_FAR.name());
+        assertThat(invalid(chain.time(), List.of(longer))).isEqualTo(RejectionCode.EXPIRY_TOO_FAR.name());
     }
 
     @Test
@@ -96,9 +99,9 @@ class AtMostOnceTest {
         while (chain.time().plus(Duration.ofMinutes(5)).compareTo(transaction.expiry()) <= 0) {
             BlockTime next = chain.time().plus(Duration.ofMinutes(5));
             chain.block(next, List.of(chain.transaction(ANNA, next, OPERATION)));
-            assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
+            assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
         }
-        assertThat(refusal(transaction.expiry(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
+        assertThat(rejection(transaction.expiry(), transaction)).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
     }
 
     @Test
@@ -149,8 +152,8 @@ class AtMostOnceTest {
 
         chain.block(hour.plus(Duration.ofMillis(1)), List.of());
         assertThat(chain.known()).isZero();
-        later.forEach(
-                transaction -> assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.EXPIRED));
+        later.forEach(transaction ->
+                assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.EXPIRED.name()));
     }
 
     @Test
@@ -202,14 +205,15 @@ class AtMostOnceTest {
         MerkleState state = MerkleState.of(damaged, chain.state().readTree(tree -> tree));
         Transaction fresh = chain.transaction(ANNA, OPERATION);
 
-        assertThat(chain.ledger().refuse(state, chain.time(), fresh).map(Refusal::message))
+        assertThat(chain.ledger().checkInclusion(state, chain.time(), fresh).map(Rejection::message))
                 .hasValueSatisfying(message -> assertThat(message).contains("another node"));
         assertThat(chain.ledger().execute(state, chain.context(chain.time()), List.of(fresh)))
                 .isInstanceOf(Application.Execution.class);
         assertThat(chain.ledger().execute(state, chain.context(chain.time()), List.of(fresh, executed)))
                 .isInstanceOfSatisfying(
                         Application.Outcome.Invalid.class,
-                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Chain.ALREADY_KNOWN));
+                        invalid ->
+                                assertThat(invalid.rejection().code()).isEqualTo(RejectionCode.ALREADY_KNOWN.name()));
     }
 
     /** A pruning store drops it from the index. If it were not listed, a client would be told that it never executed. */
@@ -223,16 +227,16 @@ class AtMostOnceTest {
                 .contains(brief.id());
     }
 
-    private String refusal(BlockTime time, Transaction transaction) {
+    private String rejection(BlockTime time, Transaction transaction) {
         return chain.ledger()
-                .refuse(chain.state(), time, transaction)
-                .map(Refusal::code)
+                .checkInclusion(chain.state(), time, transaction)
+                .map(Rejection::code)
                 .orElse("none");
     }
 
     private String invalid(BlockTime time, List<Transaction> transactions) {
         Outcome outcome = chain.tryBlock(time, transactions);
-        return outcome instanceof Outcome.Invalid invalid ? invalid.refusal().code() : "valid";
+        return outcome instanceof Outcome.Invalid invalid ? invalid.rejection().code() : "valid";
     }
 
     /** The store prunes the index: see its {@code RemovalTest}. */

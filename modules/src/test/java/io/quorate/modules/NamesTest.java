@@ -87,7 +87,7 @@ class NamesTest {
     private String refusal(PublicKey sender, Operation... operations) {
         Outcome outcome = chain.tryBlock(
                 chain.time().plus(Duration.ofSeconds(1)), List.of(chain.transaction(sender, operations)));
-        return ((Outcome.Invalid) outcome).refusal().code();
+        return ((Outcome.Invalid) outcome).rejection().code();
     }
 
     private static Operation open(String topic, BallotRule ballot, String... electors) {

@@ -122,15 +122,15 @@ class PenaltyTest {
         StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
         Evidence further = chain.invalidProposal("d", ONE, 8);
         Transaction transaction = chain.transaction(StakingChain.account("a"), new SubmitEvidence(further));
-        assertThat(chain.ledger().withhold(chain.state(), chain.time(), transaction))
+        assertThat(chain.ledger().checkAdmission(chain.state(), chain.time(), transaction))
                 .isEmpty();
 
         chain.accuse(chain.invalidProposal("d", ONE, 7));
 
-        assertThat(chain.ledger().refuse(chain.state(), chain.time(), further))
+        assertThat(chain.ledger().checkEvidence(chain.state(), chain.time(), further))
                 .map(refusal -> refusal.code())
                 .contains("ALREADY_PUNISHED");
-        assertThat(chain.ledger().withhold(chain.state(), chain.time(), transaction))
+        assertThat(chain.ledger().checkAdmission(chain.state(), chain.time(), transaction))
                 .map(refusal -> refusal.code())
                 .contains("ALREADY_PUNISHED");
     }
@@ -292,8 +292,10 @@ class PenaltyTest {
         StakingChain behind = StakingChain.of(10, 10, 10, 10);
 
         assertThat(behind.fail("a", new SubmitEvidence(later))).isEqualTo("FUTURE_EVIDENCE");
-        assertThat(behind.ledger().refuse(behind.state(), behind.time(), later)).isPresent();
-        assertThat(behind.ledger().refuse(behind.state(), behind.time(), now)).isEmpty();
+        assertThat(behind.ledger().checkEvidence(behind.state(), behind.time(), later))
+                .isPresent();
+        assertThat(behind.ledger().checkEvidence(behind.state(), behind.time(), now))
+                .isEmpty();
     }
 
     @Test
@@ -303,14 +305,14 @@ class PenaltyTest {
         chain.endEpoch();
         chain.endEpoch();
         Evidence first = chain.equivocation("d", ONE, 7);
-        assertThat(chain.ledger().refuse(chain.state(), chain.time(), first))
+        assertThat(chain.ledger().checkEvidence(chain.state(), chain.time(), first))
                 .as("two epochs but no day")
                 .isEmpty();
 
         chain.pass(DAY.plusMinutes(1));
         chain.endEpoch();
         Evidence fourth = chain.equivocation("d", new Epoch(4), 7);
-        assertThat(chain.ledger().refuse(chain.state(), chain.time(), first))
+        assertThat(chain.ledger().checkEvidence(chain.state(), chain.time(), first))
                 .as("both")
                 .map(refusal -> refusal.code())
                 .contains("EVIDENCE_TOO_OLD");
@@ -318,7 +320,7 @@ class PenaltyTest {
 
         chain.pass(DAY.plusMinutes(1));
         chain.endEpoch();
-        assertThat(chain.ledger().refuse(chain.state(), chain.time(), fourth))
+        assertThat(chain.ledger().checkEvidence(chain.state(), chain.time(), fourth))
                 .as("a day but one epoch")
                 .isEmpty();
         chain.accuse(fourth);

@@ -21,9 +21,9 @@ import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
 import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.modules.quorum.QuorumResult;
-import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -153,7 +153,9 @@ final class Poll {
 
     /** The code with which nodes withhold a transaction while the last finalized block has this time. */
     Optional<String> withheldAt(int seconds, Transaction transaction) {
-        return chain.ledger().withhold(chain.state(), at(seconds), transaction).map(Application.Refusal::code);
+        return chain.ledger()
+                .checkAdmission(chain.state(), at(seconds), transaction)
+                .map(Rejection::code);
     }
 
     FailureCode refusedPrune() {

@@ -16,6 +16,7 @@ import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.tree.Bucket;
+import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;
@@ -52,7 +53,8 @@ class ProposedBlockTest {
         assertThat(chain.ledger().execute(chain.state(), next(), deciding))
                 .isInstanceOfSatisfying(
                         Outcome.Invalid.class,
-                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Chain.BLOCK_WORK_EXCEEDED));
+                        invalid -> assertThat(invalid.rejection().code())
+                                .isEqualTo(BlockDefect.BLOCK_WORK_EXCEEDED.name()));
     }
 
     @Test

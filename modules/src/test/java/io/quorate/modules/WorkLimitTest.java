@@ -16,6 +16,7 @@ import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
+import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
@@ -53,7 +54,8 @@ class WorkLimitTest {
         assertThat(chain.outcome(block))
                 .isInstanceOfSatisfying(
                         Outcome.Invalid.class,
-                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Chain.BLOCK_WORK_EXCEEDED));
+                        invalid -> assertThat(invalid.rejection().code())
+                                .isEqualTo(BlockDefect.BLOCK_WORK_EXCEEDED.name()));
     }
 
     @Test

@@ -20,7 +20,6 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
@@ -29,6 +28,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -167,9 +167,9 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
         TransactionResult result = block(transaction).get(0);
         if (result instanceof TransactionResult.Failed failed) {
             // Admission has the reason why a call is malformed, which the result lacks.
-            throw failure(chain.withhold(state, time, transaction)
-                    .filter(refusal -> refusal.code().equals(failed.code()))
-                    .orElse(new Refusal(failed.code(), chain.schemas().message(failed))));
+            throw failure(chain.checkAdmission(state, time, transaction)
+                    .filter(rejection -> rejection.code().equals(failed.code()))
+                    .orElse(new Rejection(failed.code(), chain.schemas().message(failed))));
         }
         return (TransactionResult.Ok) result;
     }
@@ -198,16 +198,16 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
     /** Runs a query that must succeed, and returns its answer. */
     public <A extends Message> A query(Q request, Class<A> type) {
         Chain.Answer answer = answer(request);
-        if (answer instanceof Chain.Answer.Refused refused) {
-            throw failure(refused.refusal());
+        if (answer instanceof Chain.Answer.Rejected refused) {
+            throw failure(refused.rejection());
         }
         return type.cast(((Chain.Answer.Found) answer).message());
     }
 
     /** Runs a query that must fail, and returns its code. */
     public String queryFails(Q request) {
-        if (answer(request) instanceof Chain.Answer.Refused refused) {
-            return refused.refusal().code();
+        if (answer(request) instanceof Chain.Answer.Rejected refused) {
+            return refused.rejection().code();
         }
         throw new AssertionError("the query was expected to fail, but succeeded");
     }
@@ -259,15 +259,15 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
 
     private Execution valid(Application.Outcome outcome) {
         if (outcome instanceof Application.Outcome.Invalid invalid) {
-            throw failure(invalid.refusal());
+            throw failure(invalid.rejection());
         }
         return (Execution) outcome;
     }
 
-    private AssertionError failure(Refusal refusal) {
+    private AssertionError failure(Rejection rejection) {
         return exceptions.values().stream()
                 .findFirst()
-                .map(cause -> new AssertionError(refusal.code() + ": " + cause, cause))
-                .orElseGet(() -> new AssertionError(refusal.code() + ": " + refusal.message()));
+                .map(cause -> new AssertionError(rejection.code() + ": " + cause, cause))
+                .orElseGet(() -> new AssertionError(rejection.code() + ": " + rejection.message()));
     }
 }

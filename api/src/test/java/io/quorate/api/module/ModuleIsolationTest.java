@@ -178,7 +178,7 @@ class ModuleIsolationTest {
                 StringValue.of(query).toByteString());
         return answer instanceof Chain.Answer.Found found
                 ? ((StringValue) found.message()).getValue()
-                : ((Chain.Answer.Refused) answer).refusal().code();
+                : ((Chain.Answer.Rejected) answer).rejection().code();
     }
 
     @Test

@@ -124,7 +124,7 @@ public final class EvidenceRules {
         Verdict<Evidence> verdict = context.rules()
                 .verifier()
                 .evidence(evidence, EpochSets.of(evidence.round().epoch(), set, parameters.limits()));
-        if (verdict instanceof Verdict.Rejected<Evidence>) {
+        if (verdict instanceof Verdict.Invalid<Evidence>) {
             throw SlashingFailures.INVALID_EVIDENCE.reject();
         }
         return new Punishment(context, evidence, Sha256.hash(StoredForms.encode(evidence)), set, new ArrayList<>())

@@ -62,7 +62,7 @@ record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
     }
 
     private void show(Outcome outcome) {
-        if (outcome instanceof Outcome.Refused refused) {
+        if (outcome instanceof Outcome.Unproven refused) {
             String hint = refused.check() == Check.CHAIN ? "; check that --chain names the network you trust" : "";
             terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason() + hint);
             return;
@@ -79,7 +79,7 @@ record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
     }
 
     private ObjectNode described(Outcome outcome) {
-        if (outcome instanceof Outcome.Refused refused) {
+        if (outcome instanceof Outcome.Unproven refused) {
             return Json.object()
                     .put("proven", false)
                     .put("check", refused.check().id())

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.chain.Chain;
+import io.quorate.protocol.types.RejectionCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,8 +65,8 @@ final class BatchAnswers {
         if (receipt.isMissingNode() && result.path("id").isTextual()) {
             return new TransactionOutcome.Failed(
                     switch (result.path("status").asText()) {
-                        case "EXECUTED" -> Chain.ALREADY_KNOWN;
-                        case "EXPIRED", "UNKNOWN" -> Chain.EXPIRED;
+                        case "EXECUTED" -> RejectionCode.ALREADY_KNOWN.name();
+                        case "EXPIRED", "UNKNOWN" -> RejectionCode.EXPIRED.name();
                         default -> ErrorCode.NOT_FINAL_IN_TIME.name();
                     });
         }

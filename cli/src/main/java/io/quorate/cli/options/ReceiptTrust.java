@@ -28,7 +28,7 @@ public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
      */
     public Outcome.Proven verify(Receipt receipt, String what) {
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt, trusted);
-        if (outcome instanceof Outcome.Refused refused) {
+        if (outcome instanceof Outcome.Unproven refused) {
             throw OperatorException.failure("the node's receipt for " + what + " failed verification at check "
                     + refused.check().id() + ": " + refused.reason());
         }

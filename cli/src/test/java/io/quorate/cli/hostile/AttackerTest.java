@@ -10,8 +10,8 @@ import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestMember;
 import io.quorate.protocol.codec.WireCodec;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -72,12 +72,12 @@ class AttackerTest {
         }
     }
 
-    private Optional<Refusal> execute(Attack attack, Transaction transaction) throws InterruptedException {
-        Optional<Refusal> refusal = alice.node().submit(transaction).join();
-        if (refusal.isEmpty()) {
+    private Optional<Rejection> execute(Attack attack, Transaction transaction) throws InterruptedException {
+        Optional<Rejection> rejection = alice.node().submit(transaction).join();
+        if (rejection.isEmpty()) {
             cluster.await(attack + " is final", alice.node().whenFinal(transaction.id())::isDone);
         }
-        return refusal;
+        return rejection;
     }
 
     /** Decodes the message in an item's frames, if there is one. */

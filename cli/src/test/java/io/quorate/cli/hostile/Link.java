@@ -15,7 +15,7 @@ import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.quorate.network.p2p.connection.FrameKind;
-import io.quorate.network.p2p.identity.Refusal;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.codec.WireCodec;
@@ -32,13 +32,15 @@ final class Link implements AutoCloseable {
     /** A small buffer makes the attacker notice soon that the node reads slowly. */
     private static final int SEND_BUFFER_BYTES = 64 * 1024;
 
-    private static final Set<Refusal.Cause> NO_SLOT =
-            Set.of(Refusal.Cause.DUPLICATE, Refusal.Cause.NODE_KEY_IN_USE, Refusal.Cause.VALIDATOR_KEY_IN_USE);
+    private static final Set<ConnectionRefusal.Cause> NO_SLOT = Set.of(
+            ConnectionRefusal.Cause.DUPLICATE,
+            ConnectionRefusal.Cause.NODE_KEY_IN_USE,
+            ConnectionRefusal.Cause.VALIDATOR_KEY_IN_USE);
 
     private final Channel channel;
     private final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
     private final Overheard overheard;
-    private volatile Optional<Refusal> refusal = Optional.empty();
+    private volatile Optional<ConnectionRefusal> refusal = Optional.empty();
 
     /** Begins to connect. Bytes may be sent at once. */
     Link(EventLoopGroup loops, SslContext tls, InetSocketAddress node, Overheard overheard)
@@ -84,7 +86,7 @@ final class Link implements AutoCloseable {
 
     /** The reason with which the node has refused or closed the connection; empty if it gave none. */
     String refusal() {
-        return refusal.map(Refusal::reason).orElse("");
+        return refusal.map(ConnectionRefusal::reason).orElse("");
     }
 
     /** Whether the node had no slot for the connection, and so ignored all that followed the handshake. */
@@ -106,7 +108,7 @@ final class Link implements AutoCloseable {
             switch (FrameKind.ofCode(frame.readUnsignedByte())) {
                 case ACCEPT -> verdict.complete(true);
                 case REFUSE -> {
-                    refusal = Optional.of(Refusal.decode(ByteBufUtil.getBytes(frame)));
+                    refusal = Optional.of(ConnectionRefusal.decode(ByteBufUtil.getBytes(frame)));
                     context.close();
                 }
                 case MESSAGE -> overheard.add(WireCodec.decode(ByteBufUtil.getBytes(frame)));

@@ -9,12 +9,12 @@ import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.connection.Priority;
 import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.p2p.identity.PeerIds;
-import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.wire.SnapshotWire;
 import io.quorate.protocol.codec.wire.Wire;
@@ -56,9 +56,9 @@ record TransportAttacks(Attacker attacker) {
         attacks.on("frame.accept").repeated(accept).by(Delivery.HANDSHAKE).refused(accept);
         // A refusal as a duplicate makes the node keep the connection open for its successor.
         attacks.on("frame.refuse")
-                .valid(sender -> refusal(Refusal.Cause.BANNED))
-                .repeated(sender -> refusal(Refusal.Cause.DUPLICATE))
-                .refused(sender -> Frames.of(FrameKind.REFUSE, new byte[Refusal.MAX_BYTES + 1]));
+                .valid(sender -> refusal(ConnectionRefusal.Cause.BANNED))
+                .repeated(sender -> refusal(ConnectionRefusal.Cause.DUPLICATE))
+                .refused(sender -> Frames.of(FrameKind.REFUSE, new byte[ConnectionRefusal.MAX_BYTES + 1]));
     }
 
     private byte[] helloWithAnotherNodesProof(Identity sender) {
@@ -70,8 +70,8 @@ record TransportAttacks(Attacker attacker) {
                 new Identity(sender.nodeKey(), sender.chain(), sender.scheme(), () -> Optional.of(proof)));
     }
 
-    private static byte[] refusal(Refusal.Cause cause) {
-        return Frames.of(FrameKind.REFUSE, Refusal.of(cause).encode());
+    private static byte[] refusal(ConnectionRefusal.Cause cause) {
+        return Frames.of(FrameKind.REFUSE, ConnectionRefusal.of(cause).encode());
     }
 
     private void addFrames(Attacks attacks) {

@@ -6,7 +6,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.ChainFailures;
 import io.quorate.chain.module.FailureReason;
 import io.quorate.modules.Ledger;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.RejectionCode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class ErrorReference {
                         .map(code -> item(code.number() + " " + code, code.meaning()))
                         .collect(joining("\n")),
                 "refusals",
-                Stream.of(RefusalCode.values())
+                Stream.of(RejectionCode.values())
                         .map(code -> item(code.name(), code.meaning()))
                         .collect(joining("\n")),
                 "failures",

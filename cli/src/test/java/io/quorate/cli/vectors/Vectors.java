@@ -74,7 +74,7 @@ public final class Vectors {
             Outcome outcome = new OfflineVerifier(genesis).verify(receipt(vector), pin);
             return outcome instanceof Outcome.Proven proven
                     ? verdict("proven").put("block", Pin.of(proven.under()).toString())
-                    : refused((Outcome.Refused) outcome);
+                    : refused((Outcome.Unproven) outcome);
         }
         PolicyVerifier verifier;
         try {
@@ -90,7 +90,7 @@ public final class Vectors {
         return approval instanceof Approval.Unproven unproven ? refused(unproven.refusal()) : verdict("approved");
     }
 
-    private static ObjectNode refused(Outcome.Refused refusal) {
+    private static ObjectNode refused(Outcome.Unproven refusal) {
         return verdict("refused").put("check", refusal.check().id());
     }
 

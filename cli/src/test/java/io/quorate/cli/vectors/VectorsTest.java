@@ -107,7 +107,7 @@ class VectorsTest {
         }
         Verifier verifier =
                 Verifier.of(genesis, SignatureSchemes.byId(genesis.scheme()).orElseThrow(), SignatureSchemes.ed25519());
-        return verifier.transaction(transaction) instanceof Verdict.Rejected<Transaction> rejected
+        return verifier.transaction(transaction) instanceof Verdict.Invalid<Transaction> rejected
                 ? Optional.of(rejected.peerFault() == PeerFault.WRONG_CHAIN ? "chain" : "signature")
                 : Optional.empty();
     }

@@ -205,8 +205,8 @@ final class ExecutionTarget implements FuzzTarget {
         if (transaction.isEmpty()) {
             return false;
         }
-        chain.refuse(state, genesis.time(), transaction.get());
-        chain.withhold(state, genesis.time(), transaction.get());
+        chain.checkInclusion(state, genesis.time(), transaction.get());
+        chain.checkAdmission(state, genesis.time(), transaction.get());
         chain.share(state, transaction.get());
         List<Transaction> body = List.of(transaction.get());
         if (!(chain.execute(state, block(2, true), body) instanceof Execution done)) {

@@ -14,7 +14,7 @@ import io.quorate.network.limits.LimitTree;
 import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.types.Rejection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ public final class RequestsTarget implements FuzzTarget {
                     call + " succeeds");
         }
         // From here on the chain stands still, so that a finding does not depend on earlier inputs.
-        node.behave(transaction -> new FakeNode.Fate.Refused(new Refusal("MEMPOOL_FULL", "no room")));
+        node.behave(transaction -> new FakeNode.Fate.Rejected(new Rejection("MEMPOOL_FULL", "no room")));
     }
 
     private static String request(String call) {

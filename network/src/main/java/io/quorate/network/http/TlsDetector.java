@@ -30,11 +30,11 @@ final class TlsDetector extends OptionalSslHandler {
 
     @Override
     protected @Nullable ChannelHandler newNonSslHandler(ChannelHandlerContext context) {
-        return loopback ? null : new Refusal();
+        return loopback ? null : new PlaintextResponder();
     }
 
     /** Answers once, and passes nothing on. */
-    private static final class Refusal extends SimpleChannelInboundHandler<ByteBuf> {
+    private static final class PlaintextResponder extends SimpleChannelInboundHandler<ByteBuf> {
         private boolean answered;
 
         @Override

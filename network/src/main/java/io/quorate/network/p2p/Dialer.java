@@ -326,8 +326,7 @@ final class Dialer {
      * it may prove a consensus key.
      */
     private boolean isRefused(PeerId peer, Target target) {
-        return target.fixed.isEmpty()
-                && peerTable.decide(peer, consensusKey(peer)) instanceof AdmissionDecision.Refused;
+        return target.fixed.isEmpty() && peerTable.decide(peer, consensusKey(peer)) instanceof AdmissionDecision.Denied;
     }
 
     private boolean isBanned(PeerId peer) {

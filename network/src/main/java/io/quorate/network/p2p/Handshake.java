@@ -13,9 +13,9 @@ import io.quorate.network.p2p.connection.Frame;
 import io.quorate.network.p2p.connection.FrameDecoder;
 import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.connection.PeerFaultException;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.PrintableText;
-import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.types.PeerFault;
@@ -67,7 +67,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
      * A refusal that waits for the peer's accept. If that met a closed socket, the reset could overtake the refusal, which
      * tells the peer how to be admitted.
      */
-    private Optional<Refusal> deferred = Optional.empty();
+    private Optional<ConnectionRefusal> deferred = Optional.empty();
 
     private boolean ended;
     private @Nullable Future<?> timeout;
@@ -149,7 +149,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
         remote = peer;
         // Only the operator's bans apply yet. The hello may show that the peer is a validator, which no fault bans.
-        Optional<Refusal> ban = ban(peer, true);
+        Optional<ConnectionRefusal> ban = ban(peer, true);
         if (ban.isPresent()) {
             refuse(ctx, ban.get());
             return;
@@ -165,12 +165,12 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         write(ctx, FrameKind.HELLO, own.encode());
     }
 
-    private Optional<Refusal> ban(PeerId peer, boolean exempt) {
+    private Optional<ConnectionRefusal> ban(PeerId peer, boolean exempt) {
         return environment
                 .reputation()
                 .banned(peer, exempt)
                 .filter(any -> !environment.peerTable().isReserved(peer))
-                .map(left -> Refusal.banned(left, Optional.empty()));
+                .map(left -> ConnectionRefusal.banned(left, Optional.empty()));
     }
 
     @Override
@@ -189,7 +189,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             switch (frame.kind()) {
                 case HELLO -> hello(ctx, peer, frame.bytes());
                 case ACCEPT -> accepted(ctx, peer);
-                case REFUSE -> refusedBy(ctx, Refusal.decode(frame.bytes()));
+                case REFUSE -> refusedBy(ctx, ConnectionRefusal.decode(frame.bytes()));
                 case PING, PEERS, MESSAGE, BEGIN, MORE ->
                     throw new IllegalArgumentException("a " + frame.kind() + " before the handshake was complete");
             }
@@ -202,7 +202,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (hello != null) {
             throw new IllegalArgumentException("a second hello");
         }
-        Optional<Refusal> incompatible = Hello.versionRefusal(encoded);
+        Optional<ConnectionRefusal> incompatible = Hello.versionRefusal(encoded);
         if (incompatible.isPresent()) {
             refuse(ctx, incompatible.get());
             return;
@@ -210,7 +210,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         Hello theirs = Hello.decode(encoded);
         boolean exempt =
                 environment.peerTable().isExempt(peer, theirs.validator().map(Hello.ValidatorProof::key));
-        Optional<Refusal> refusal = theirs.refusal(environment.identity(), peer)
+        Optional<ConnectionRefusal> refusal = theirs.refusal(environment.identity(), peer)
                 .or(() -> ban(peer, exempt))
                 .or(() -> environment
                         .peerTable()
@@ -220,7 +220,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             write(ctx, FrameKind.ACCEPT, new byte[0]);
         } else if (inbound()
                 && (outcome(refusal.get()) == Outcome.NOT_ADMITTED
-                        || refusal.get().cause() == Refusal.Cause.BANNED)) {
+                        || refusal.get().cause() == ConnectionRefusal.Cause.BANNED)) {
             deferred = refusal;
         } else {
             refuse(ctx, refusal.get());
@@ -238,7 +238,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
         PeerConnection connection =
                 new PeerConnection(environment, peer, ctx.channel(), address, inbound(), theirs, provenKey);
-        Optional<Refusal> refusal = environment.peerTable().register(connection, old -> {
+        Optional<ConnectionRefusal> refusal = environment.peerTable().register(connection, old -> {
             if (old.isPresent()) {
                 if (old.get().isRenewedBy(theirs)) {
                     environment.listener().renewing(peer, old.get().info());
@@ -260,8 +260,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         connection.sendKnownPeers();
     }
 
-    private void refusedBy(ChannelHandlerContext ctx, Refusal refusal) {
-        if (refusal.cause() == Refusal.Cause.DUPLICATE) {
+    private void refusedBy(ChannelHandlerContext ctx, ConnectionRefusal refusal) {
+        if (refusal.cause() == ConnectionRefusal.Cause.DUPLICATE) {
             end(ctx, Outcome.DUPLICATE);
             return;
         }
@@ -270,13 +270,13 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         end(ctx, outcome(refusal));
     }
 
-    private static Kind kind(Refusal refusal) {
-        return refusal.cause() == Refusal.Cause.CHAIN ? Kind.WRONG_PEER : Kind.OTHER;
+    private static Kind kind(ConnectionRefusal refusal) {
+        return refusal.cause() == ConnectionRefusal.Cause.CHAIN ? Kind.WRONG_PEER : Kind.OTHER;
     }
 
     /** Refuses the peer and reports it to the listener, unless the connection is only a duplicate. */
-    private void refuse(ChannelHandlerContext ctx, Refusal refusal) {
-        if (refusal.cause() != Refusal.Cause.DUPLICATE) {
+    private void refuse(ChannelHandlerContext ctx, ConnectionRefusal refusal) {
+        if (refusal.cause() != ConnectionRefusal.Cause.DUPLICATE) {
             environment.listener().refused(new FailedConnection(address, inbound(), kind(refusal), refusal.reason()));
         }
         ended = true;
@@ -284,11 +284,12 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         callback.ended(outcome(refusal));
     }
 
-    private static Outcome outcome(Refusal refusal) {
-        if (refusal.cause() == Refusal.Cause.DUPLICATE) {
+    private static Outcome outcome(ConnectionRefusal refusal) {
+        if (refusal.cause() == ConnectionRefusal.Cause.DUPLICATE) {
             return Outcome.DUPLICATE;
         }
-        if (refusal.cause() == Refusal.Cause.NOT_A_MEMBER || refusal.cause() == Refusal.Cause.KEY_REVOKED) {
+        if (refusal.cause() == ConnectionRefusal.Cause.NOT_A_MEMBER
+                || refusal.cause() == ConnectionRefusal.Cause.KEY_REVOKED) {
             return Outcome.NOT_ADMITTED;
         }
         return refusal.cause().isPermanent() ? Outcome.INCOMPATIBLE : Outcome.FAILED;

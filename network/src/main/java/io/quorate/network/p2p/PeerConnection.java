@@ -23,9 +23,9 @@ import io.quorate.network.p2p.connection.PeerFaultException;
 import io.quorate.network.p2p.discovery.PeerExchange;
 import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.PrintableText;
-import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.codec.MessageKind;
@@ -169,8 +169,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (closing) {
             return;
         }
-        if (next instanceof AdmissionDecision.Refused refused) {
-            Refusal refusal = Refusal.of(refused.cause());
+        if (next instanceof AdmissionDecision.Denied refused) {
+            ConnectionRefusal refusal = ConnectionRefusal.of(refused.cause());
             environment.listener().refused(FailedConnection.of(address, inbound, refusal.reason()));
             refuse(refusal);
             return;
@@ -232,9 +232,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         return !closing && channel.isActive() && silence().compareTo(keepAlive.plusSeconds(1)) < 0;
     }
 
-    /** Refusal for a second connection with this node key. */
-    Refusal nodeKeyInUse() {
-        return Refusal.of(Refusal.Cause.NODE_KEY_IN_USE, "The connected one is at " + address);
+    /** ConnectionRefusal for a second connection with this node key. */
+    ConnectionRefusal nodeKeyInUse() {
+        return ConnectionRefusal.of(ConnectionRefusal.Cause.NODE_KEY_IN_USE, "The connected one is at " + address);
     }
 
     PeerInfo info() {
@@ -316,7 +316,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /** Closes the connection and tells the peer the reason. Any thread. */
-    void refuse(Refusal refusal) {
+    void refuse(ConnectionRefusal refusal) {
         closing = true;
         channel.eventLoop().execute(() -> {
             channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, refusal.encode()));
@@ -336,7 +336,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             // After a restart of the peer nobody reads this connection. If a process does, it shares its node key with
             // another.
             boolean sameProcess = other.hello().instance() == hello().instance();
-            Refusal duplicate = sameProcess ? Refusal.of(Refusal.Cause.DUPLICATE) : other.nodeKeyInUse();
+            ConnectionRefusal duplicate =
+                    sameProcess ? ConnectionRefusal.of(ConnectionRefusal.Cause.DUPLICATE) : other.nodeKeyInUse();
             channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, duplicate.encode()));
             if (!sameProcess) {
                 closeAfter(CLOSE_DELAY);
@@ -494,7 +495,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 yield Optional.empty();
             }
             case REFUSE -> {
-                refusedBy(Refusal.decode(frame.bytes()));
+                refusedBy(ConnectionRefusal.decode(frame.bytes()));
                 yield Optional.empty();
             }
             case HELLO, ACCEPT -> throw new IllegalArgumentException("a second " + frame.kind());
@@ -512,8 +513,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    private void refusedBy(Refusal refusal) {
-        if (refusal.cause() != Refusal.Cause.DUPLICATE) {
+    private void refusedBy(ConnectionRefusal refusal) {
+        if (refusal.cause() != ConnectionRefusal.Cause.DUPLICATE) {
             String reason = "refused by the peer: " + refusal.reason();
             environment.listener().refused(FailedConnection.of(address, inbound, reason));
             disconnect(refusal.reason());

@@ -9,9 +9,9 @@ import io.quorate.network.p2p.connection.MessageCodec;
 import io.quorate.network.p2p.connection.Traffic;
 import io.quorate.network.p2p.discovery.PeerBook;
 import io.quorate.network.p2p.discovery.PeerFiles;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.network.transport.Origin;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.gossip.Reputation;
@@ -179,7 +179,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
         if (sanction instanceof Sanction.Ban ban) {
             peerTable
                     .find(peer)
-                    .ifPresent(connection -> connection.refuse(Refusal.banned(ban.time(), Optional.of(peerFault))));
+                    .ifPresent(connection ->
+                            connection.refuse(ConnectionRefusal.banned(ban.time(), Optional.of(peerFault))));
         } else if (sanction instanceof Sanction.Disconnect) {
             peerTable.find(peer).ifPresent(connection -> connection.disconnect(peerFault.label()));
         }
@@ -207,7 +208,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
         if (config.reservedOnly()) {
             peerTable.connections().stream()
                     .filter(connection -> !peerTable.isReserved(connection.id()))
-                    .forEach(connection -> connection.refuse(Refusal.of(Refusal.Cause.RESERVED_ONLY)));
+                    .forEach(connection ->
+                            connection.refuse(ConnectionRefusal.of(ConnectionRefusal.Cause.RESERVED_ONLY)));
         }
     }
 
@@ -219,7 +221,9 @@ public final class PeerNetwork implements Network, AutoCloseable {
             return false;
         }
         reputation.ban(peer, time);
-        peerTable.find(peer).ifPresent(connection -> connection.refuse(Refusal.banned(time, Optional.empty())));
+        peerTable
+                .find(peer)
+                .ifPresent(connection -> connection.refuse(ConnectionRefusal.banned(time, Optional.empty())));
         return true;
     }
 

@@ -5,10 +5,10 @@ import io.quorate.network.memory.BoundedMap;
 import io.quorate.network.p2p.admission.AdmissionDecision;
 import io.quorate.network.p2p.admission.AdmissionPolicy;
 import io.quorate.network.p2p.admission.Principal;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.PeerIds;
-import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.network.transport.AddressRange;
 import io.quorate.network.transport.Origin;
 import io.quorate.protocol.types.PeerId;
@@ -204,9 +204,9 @@ final class PeerTable {
      *
      * @param remote the connection's remote address
      */
-    Optional<Refusal> refusal(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
-        if (decide(peer, hello) instanceof AdmissionDecision.Refused refused) {
-            return Optional.of(Refusal.of(refused.cause()));
+    Optional<ConnectionRefusal> refusal(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
+        if (decide(peer, hello) instanceof AdmissionDecision.Denied refused) {
+            return Optional.of(ConnectionRefusal.of(refused.cause()));
         }
         // A cloned machine must not cut off its original, which could then not tell it that the key is in use.
         return refusalBySlots(peer, inbound, hello, remote)
@@ -215,16 +215,17 @@ final class PeerTable {
                         .map(PeerConnection::nodeKeyInUse));
     }
 
-    private Optional<Refusal> refusalBySlots(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
+    private Optional<ConnectionRefusal> refusalBySlots(
+            PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
         PeerConnection existing = open.get(peer);
         if (existing != null && !isPreferred(peer, inbound, hello, existing)) {
-            return Optional.of(Refusal.of(Refusal.Cause.DUPLICATE));
+            return Optional.of(ConnectionRefusal.of(ConnectionRefusal.Cause.DUPLICATE));
         }
         if (config.reservedOnly() && !isReserved(peer)) {
-            return Optional.of(Refusal.of(Refusal.Cause.RESERVED_ONLY));
+            return Optional.of(ConnectionRefusal.of(ConnectionRefusal.Cause.RESERVED_ONLY));
         }
         if (!isNamed(peer) && othersWithKey(peer, hello) >= MAX_NODES_PER_VALIDATOR) {
-            return Optional.of(Refusal.of(Refusal.Cause.VALIDATOR_KEY_IN_USE));
+            return Optional.of(ConnectionRefusal.of(ConnectionRefusal.Cause.VALIDATOR_KEY_IN_USE));
         }
         if (!needsSlot(peer, inbound, hello)) {
             return Optional.empty();
@@ -232,11 +233,13 @@ final class PeerTable {
         if (isFull(inbound)
                 && !(inbound && connectionToReplace(Origin.of(remote)).isPresent())) {
             // An unknown node learns how to be admitted, which is of more use than waiting for a slot.
-            return Optional.of(
-                    Refusal.of(inbound && policy.isClosed() ? Refusal.Cause.NOT_A_MEMBER : Refusal.Cause.FULL));
+            return Optional.of(ConnectionRefusal.of(
+                    inbound && policy.isClosed()
+                            ? ConnectionRefusal.Cause.NOT_A_MEMBER
+                            : ConnectionRefusal.Cause.FULL));
         }
         if (!inbound && fullRanges().contains(Origin.of(remote).network())) {
-            return Optional.of(Refusal.of(Refusal.Cause.RANGE_FULL));
+            return Optional.of(ConnectionRefusal.of(ConnectionRefusal.Cause.RANGE_FULL));
         }
         return Optional.empty();
     }
@@ -299,15 +302,15 @@ final class PeerTable {
      * Registers a connection after its handshake, or returns why it must be closed. This method and {@link #remove} run
      * their callbacks under the lock, so the events of one peer are in order on whatever threads they occur.
      */
-    synchronized Optional<Refusal> register(PeerConnection connection, Registered callback) {
-        Optional<Refusal> refusal =
+    synchronized Optional<ConnectionRefusal> register(PeerConnection connection, Registered callback) {
+        Optional<ConnectionRefusal> refusal =
                 refusal(connection.id(), connection.inbound(), connection.hello(), connection.remote());
         if (refusal.isPresent()) {
             return refusal;
         }
         if (connection.inbound() && isFull(true) && needsSlot(connection.id(), true, connection.hello())) {
             connectionToReplace(connection.origin())
-                    .ifPresent(other -> other.refuse(Refusal.of(Refusal.Cause.EVICTED)));
+                    .ifPresent(other -> other.refuse(ConnectionRefusal.of(ConnectionRefusal.Cause.EVICTED)));
         }
         connection.admit(decide(connection.id(), connection.hello()));
         Map<PeerId, PeerConnection> changed = new LinkedHashMap<>(open);

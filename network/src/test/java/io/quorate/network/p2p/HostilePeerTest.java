@@ -15,8 +15,8 @@ import io.quorate.network.p2p.connection.MessageCodec;
 import io.quorate.network.p2p.connection.Priority;
 import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
-import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.types.BlockId;
@@ -192,7 +192,9 @@ class HostilePeerTest {
     void theConnectionOfAnUntrustedPeerEndsWithAReset() throws IOException {
         try (TestPeer alice = TestPeer.start(1);
                 RawPeer untrusted = new RawPeer(9, alice.socket()).handshake()) {
-            untrusted.send(FrameKind.REFUSE, Refusal.of(Refusal.Cause.OTHER).encode());
+            untrusted.send(
+                    FrameKind.REFUSE,
+                    ConnectionRefusal.of(ConnectionRefusal.Cause.OTHER).encode());
 
             assertThat(untrusted.isReset()).isTrue();
         }

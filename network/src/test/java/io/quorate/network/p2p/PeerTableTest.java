@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.NodeKey;
-import io.quorate.network.p2p.identity.Refusal;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
@@ -110,7 +110,7 @@ class PeerTableTest {
 
         PeerConnection restarted = connection(99, 2, "127.0.0.1", true, Optional.empty());
         assertThat(register(restarted))
-                .hasValueSatisfying(refusal -> assertThat(refusal.cause()).isEqualTo(Refusal.Cause.FULL));
+                .hasValueSatisfying(refusal -> assertThat(refusal.cause()).isEqualTo(ConnectionRefusal.Cause.FULL));
     }
 
     /** Otherwise each eviction would add an untrusted peer, as the evicted one is still closing when it returns. */
@@ -163,7 +163,7 @@ class PeerTableTest {
         assertThat(events).containsExactly("disconnected", "connected");
     }
 
-    private Optional<Refusal> register(PeerConnection connection) {
+    private Optional<ConnectionRefusal> register(PeerConnection connection) {
         return peerTable.register(connection, old -> {});
     }
 

@@ -140,7 +140,7 @@ public final class HealthMonitor {
             case UPGRADE_REQUIRED ->
                 replica.rules()
                         .unsupported()
-                        .map(missing -> "this node has stopped at height " + tip.height() + ": " + missing);
+                        .map(missing -> "this node has stopped at height " + tip.height() + ": " + missing.message());
             case BEHIND ->
                 Optional.of("this node is behind its peers, which report height " + ahead.orElseThrow()
                         + (overdue ? ", but block " + (tip.height() + 1) + " has not arrived" : ""));

@@ -7,6 +7,7 @@ import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ public final class UpgradeStatus {
                                 .map(UpgradeStatus::module)
                                 .toList(),
                         Governors.of(state, set).tally(plan.getReadyList()),
-                        chain.unsupported(state, plan.getUpgrade())));
+                        chain.unsupported(state, plan.getUpgrade()).map(Rejection::message)));
     }
 
     private static ModuleLine module(GovernanceProto.Module module) {

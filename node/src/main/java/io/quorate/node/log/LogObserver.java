@@ -9,6 +9,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
@@ -70,8 +71,8 @@ public final class LogObserver implements Observer {
     }
 
     @Override
-    public void refused(Subject subject, String reason) {
-        LOG.error("refused to sign {}: {}", subject, reason);
+    public void refused(Subject subject, Rejection rejection) {
+        LOG.error("refused to sign {}: {}", subject, rejection.message());
     }
 
     @Override
@@ -85,14 +86,14 @@ public final class LogObserver implements Observer {
     }
 
     @Override
-    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
+    public void invalid(Round round, ValidatorIndex leader, Block block, Rejection rejection) {
         // Views fail at the speed of the network while validators disagree about a result.
         LOG.atLevel(invalidWarnings.isDue(leader) ? Level.WARN : Level.DEBUG)
                 .log(
                         "view {}: the proposal of {} is invalid and was nullified: {}",
                         round,
                         names.of(round.epoch(), leader),
-                        reason);
+                        rejection.message());
     }
 
     @Override

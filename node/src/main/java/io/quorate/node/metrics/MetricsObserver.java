@@ -5,13 +5,13 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.memory.BoundedMap;
 import io.quorate.node.health.ValidatorLabels;
 import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
@@ -155,13 +155,13 @@ public final class MetricsObserver implements Observer {
     }
 
     @Override
-    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
+    public void invalid(Round round, ValidatorIndex leader, Block block, Rejection rejection) {
         metrics.invalidProposals.add(1, names.of(round.epoch(), leader));
     }
 
     /** consensus.md, Persist before send: a vote that contradicts the journal is not signed. */
     @Override
-    public void refused(Subject subject, String reason) {
+    public void refused(Subject subject, Rejection rejection) {
         metrics.refusedVotes.increment();
     }
 
@@ -190,8 +190,8 @@ public final class MetricsObserver implements Observer {
     }
 
     @Override
-    public void submitted(TransactionId id, Optional<Refusal> refusal) {
-        if (refusal.isEmpty()) {
+    public void submitted(TransactionId id, Optional<Rejection> rejection) {
+        if (rejection.isEmpty()) {
             submissions.putIfAbsent(id, nanos.getAsLong());
         }
     }

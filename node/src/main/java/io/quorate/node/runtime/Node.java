@@ -16,13 +16,13 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.runtime.clients.FinalTransaction;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.snapshot.Snapshots;
@@ -154,7 +154,7 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public List<CompletableFuture<Optional<Refusal>>> submit(List<Transaction> transactions) {
+    public List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions) {
         return parts.transactionIntake.submit(transactions);
     }
 

@@ -14,13 +14,13 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.runtime.clients.FinalTransaction;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.snapshot.Snapshots;
@@ -67,7 +67,7 @@ public interface NodeService {
      * Checks a transaction and adds it to the mempool. The future completes soon and never with an exception: with the
      * reason of a refusal, or empty if the transaction is pending or already final.
      */
-    default CompletableFuture<Optional<Refusal>> submit(Transaction transaction) {
+    default CompletableFuture<Optional<Rejection>> submit(Transaction transaction) {
         return submit(List.of(transaction)).get(0);
     }
 
@@ -75,7 +75,7 @@ public interface NodeService {
      * Submits several transactions as a group. A block with room for all accepted ones contains all or none of them.
      * The results are in the same order as the transactions.
      */
-    List<CompletableFuture<Optional<Refusal>>> submit(List<Transaction> transactions);
+    List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions);
 
     /**
      * Completes when the transaction is final and durable. There is no timeout: the caller sets its own and cancels the

@@ -9,6 +9,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -112,13 +113,13 @@ final class Observers implements Observer {
     }
 
     @Override
-    public void refused(Subject subject, String reason) {
-        forEach(observer -> observer.refused(subject, reason));
+    public void refused(Subject subject, Rejection rejection) {
+        forEach(observer -> observer.refused(subject, rejection));
     }
 
     @Override
-    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
-        forEach(bytes(block), observer -> observer.invalid(round, leader, block, reason));
+    public void invalid(Round round, ValidatorIndex leader, Block block, Rejection rejection) {
+        forEach(bytes(block), observer -> observer.invalid(round, leader, block, rejection));
     }
 
     @Override
@@ -160,8 +161,8 @@ final class Observers implements Observer {
     }
 
     @Override
-    public void submitted(TransactionId id, Optional<Application.Refusal> refusal) {
-        forEach(observer -> observer.submitted(id, refusal));
+    public void submitted(TransactionId id, Optional<Rejection> rejection) {
+        forEach(observer -> observer.submitted(id, rejection));
     }
 
     @Override

@@ -29,7 +29,6 @@ import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
@@ -43,7 +42,8 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.BasePath;
@@ -163,10 +163,10 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public List<CompletableFuture<Optional<Refusal>>> submit(List<Transaction> transactions) {
-        Refusal refusal = new Refusal(RefusalCode.STOPPED.name(), STOPPED);
+    public List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions) {
+        Rejection rejection = new Rejection(RejectionCode.STOPPED, STOPPED);
         return transactions.stream()
-                .map(transaction -> CompletableFuture.completedFuture(Optional.of(refusal)))
+                .map(transaction -> CompletableFuture.completedFuture(Optional.of(rejection)))
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.HashSet;
@@ -67,7 +68,9 @@ final class UpgradeReadiness {
         if (voting) {
             declare(state, scheduled.get(), time);
         }
-        chain.unsupported(state, scheduled.get().getUpgrade()).ifPresent(this::warn);
+        chain.unsupported(state, scheduled.get().getUpgrade())
+                .map(Rejection::message)
+                .ifPresent(this::warn);
     }
 
     private void declare(ReadableState state, UpgradePlan scheduled, BlockTime time) {

@@ -233,8 +233,8 @@ final class Wiring {
                         .snapshot()
                         .backlog()
                         .aheadOf(chain.share(store.state(), transaction), transaction.sender())),
-                transaction -> filter.refuse(transaction, new BlockTime(System.currentTimeMillis())),
-                filter::withhold,
+                transaction -> filter.checkInclusion(transaction, new BlockTime(System.currentTimeMillis())),
+                filter::checkAdmission,
                 () -> health.progress() == Progress.LEFT_BEHIND,
                 filter::isFinalized);
         this.finalityWaiters = new FinalityWaiters(store, events.executor());

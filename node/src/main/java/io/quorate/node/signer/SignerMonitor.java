@@ -75,14 +75,14 @@ final class SignerMonitor {
             signing.record(nanos, TimeUnit.NANOSECONDS);
         }
         if (call instanceof SigningRequest.OfVote) {
-            refusal = reply instanceof SignerReply.Refused refused
+            refusal = reply instanceof SignerReply.NotSigned refused
                     ? Optional.of("refused " + refused.reason())
                     : Optional.empty();
         }
     }
 
     /** Nodes repeat their calls, so a line is logged once a minute. */
-    synchronized void refused(PeerId node, SignerReply.Refused refused) {
+    synchronized void refused(PeerId node, SignerReply.NotSigned refused) {
         refusals(refused.cause()).increment();
         if (System.nanoTime() - minuteStart > TimeUnit.MINUTES.toNanos(1)) {
             minuteStart = System.nanoTime();

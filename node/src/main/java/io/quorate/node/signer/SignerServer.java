@@ -263,7 +263,7 @@ public final class SignerServer implements AutoCloseable {
                 worker.execute(() -> work(caller, message, bytes));
             } else {
                 reply(
-                        new SignerReply.Refused(
+                        new SignerReply.NotSigned(
                                 SignerReply.Cause.UNKNOWN_NODE,
                                 "to serve this node, start the signer with --node " + caller.node()),
                         bytes);
@@ -294,7 +294,7 @@ public final class SignerServer implements AutoCloseable {
             try {
                 call = SignerCodec.decodeCall(message);
             } catch (IllegalArgumentException e) {
-                return new SignerReply.Refused(
+                return new SignerReply.NotSigned(
                         SignerReply.Cause.INVALID_REQUEST,
                         PrintableText.printable(String.valueOf(e.getMessage()), 200));
             }
@@ -306,7 +306,7 @@ public final class SignerServer implements AutoCloseable {
 
         private void reply(SignerReply reply, int bytes) {
             PeerId node = client.orElseThrow().node();
-            if (reply instanceof SignerReply.Refused refused) {
+            if (reply instanceof SignerReply.NotSigned refused) {
                 monitor.refused(node, refused);
             } else if (reply instanceof SignerReply.Opened && waiting.remove(this)) {
                 served = true;

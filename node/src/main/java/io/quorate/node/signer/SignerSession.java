@@ -92,7 +92,7 @@ final class SignerSession extends SignerChannel {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("the signer replied to no call"));
         long nanos = System.nanoTime() - Objects.requireNonNull(calls.remove(call));
-        if (reply instanceof SignerReply.Refused refused) {
+        if (reply instanceof SignerReply.NotSigned refused) {
             onRefused(refused);
         } else if (call instanceof SignerCall.Open && reply instanceof SignerReply.Opened opened) {
             client.opened(opened.keys());
@@ -109,7 +109,7 @@ final class SignerSession extends SignerChannel {
         }
     }
 
-    private void onRefused(SignerReply.Refused refused) {
+    private void onRefused(SignerReply.NotSigned refused) {
         String reason = PrintableText.printable(refused.reason(), MAX_REASON);
         if (open) {
             report(NodeSigning.SIGNER_REFUSES, reason);

@@ -24,6 +24,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.snapshot.StagingDirectory;
@@ -153,7 +154,7 @@ public final class SnapshotFile {
                 if (!Arrays.equals(expected, in.readNBytes(Integer.BYTES + 1))) {
                     throw damaged("its checksum is wrong");
                 }
-                restoration.seal(offer).ifPresent(SnapshotFile::refuse);
+                restoration.seal(offer).map(Rejection::message).ifPresent(SnapshotFile::refuse);
                 new StagingDirectory(base, genesis.chain()).install();
                 finished = true;
                 return offer.header();

@@ -219,7 +219,8 @@ public final class StoreCheck {
                     "this node has no proof of " + block
                             + " from genesis that is short enough: confirm it with another node, and give it as --trusted HEIGHT:ID");
         }
-        Optional<SnapshotVerifier.Rejection> rejection = new SnapshotVerifier(genesis, votes, Optional.empty(), trusted)
+        Optional<SnapshotVerifier.FailedCheck> rejection = new SnapshotVerifier(
+                        genesis, votes, Optional.empty(), trusted)
                 .verify(proof, block.header().time());
         if (rejection.isPresent()) {
             throw new InconsistencyException(rejection.get().reason());
@@ -229,7 +230,7 @@ public final class StoreCheck {
     private Optional<String> problem(List<Step> path) {
         return new ReceiptVerifier(genesis, votes, (kind, name) -> Optional.empty())
                 .verifyFromFirst(path)
-                .map(Outcome.Refused::reason);
+                .map(Outcome.Unproven::reason);
     }
 
     /** The tree must have the root, each entry must be one of its leaves, and there must be no other leaves. */

@@ -21,6 +21,8 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Phase;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
@@ -156,7 +158,8 @@ class HealthMonitorTest {
         check(1);
         check(2);
         advance(11);
-        EpochRules rules = new EpochRules(GENESIS.parameters(), Optional.of("install version 2"));
+        EpochRules rules = new EpochRules(
+                GENESIS.parameters(), Rejection.because(RejectionCode.UPGRADE_REQUIRED, "install version 2"));
 
         health = node.check(at(3, VOTES, Optional.empty(), List.of(), rules), List.of(peer("bob")));
 

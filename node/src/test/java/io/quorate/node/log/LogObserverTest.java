@@ -10,8 +10,10 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.List;
@@ -77,7 +79,11 @@ class LogObserverTest {
     /** A block with a wrong state root creates no evidence, so only this line and a metric report it. */
     @Test
     void anInvalidProposalIsLoggedWithProposerAndReason() {
-        observer.invalid(Round.of(1, 7), new ValidatorIndex(1), EmptyBlocks.at(7), "state root ab, not cd");
+        observer.invalid(
+                Round.of(1, 7),
+                new ValidatorIndex(1),
+                EmptyBlocks.at(7),
+                new Rejection(BlockDefect.WRONG_RESULT, "state root ab, not cd"));
         assertThat(log.lines())
                 .containsExactly("view 1/7: the proposal of bob is invalid and was nullified: state root ab, not cd");
     }
@@ -85,7 +91,11 @@ class LogObserverTest {
     @Test
     void repeatedInvalidProposalsCauseOneWarningForEachLeader() {
         for (int view = 1; view <= 1_000; view++) {
-            observer.invalid(Round.of(1, view), new ValidatorIndex(view % 4), EmptyBlocks.at(7), "another root");
+            observer.invalid(
+                    Round.of(1, view),
+                    new ValidatorIndex(view % 4),
+                    EmptyBlocks.at(7),
+                    new Rejection(BlockDefect.WRONG_RESULT, "another root"));
         }
         assertThat(log.lines()).hasSize(4);
     }

@@ -8,10 +8,13 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.node.EmptyBlocks;
 import io.quorate.node.health.ValidatorLabels;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.safety.SafetyRules;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
@@ -179,14 +182,20 @@ class MetricsObserverTest {
 
     @Test
     void aVoteRefusedByTheJournalIsCounted() {
-        observer.refused(Subject.nullify(Round.of(1, 6)), "it holds another");
+        observer.refused(
+                Subject.nullify(Round.of(1, 6)),
+                new Rejection(SafetyRules.UnsafeVote.CONTRADICTS_EARLIER_VOTE, "it holds another"));
         assertThat(metrics.scrape()).contains("consensus_refused_votes_total 1.0\n");
     }
 
     @Test
     void evidenceIsCountedByKind() {
         observer.accused(equivocation(1, 1));
-        observer.invalid(Round.of(1, 1), new ValidatorIndex(1), EmptyBlocks.at(1), "its state root is another");
+        observer.invalid(
+                Round.of(1, 1),
+                new ValidatorIndex(1),
+                EmptyBlocks.at(1),
+                new Rejection(BlockDefect.WRONG_RESULT, "its state root is another"));
         assertThat(metrics.scrape())
                 .contains("byzantine_nodes_detected_total{reason=\"Equivocation\"} 1.0\n")
                 .contains("consensus_invalid_proposals_total{proposer=\"v1\"} 1.0\n");

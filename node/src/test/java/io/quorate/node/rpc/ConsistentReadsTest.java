@@ -14,9 +14,9 @@ import io.quorate.network.limits.LimitTree;
 import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -197,7 +197,7 @@ class ConsistentReadsTest {
 
     @Test
     void aNodeWhoseKeyIsNoMembersSaysWhyItServesNoLinearizableRead() {
-        node.behave(transaction -> new FakeNode.Fate.Refused(new Refusal("UNKNOWN_SENDER", "no member's key")));
+        node.behave(transaction -> new FakeNode.Fate.Rejected(new Rejection("UNKNOWN_SENDER", "no member's key")));
 
         assertThat(at(call("kv.get", "['k',0,'linearizable']"), "/error/message"))
                 .contains("not an active key of a member", "quorate member add-key");

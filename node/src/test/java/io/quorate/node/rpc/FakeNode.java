@@ -38,7 +38,6 @@ import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.IndexedTransaction;
@@ -63,6 +62,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.Receipt.Step;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
@@ -145,7 +145,7 @@ public final class FakeNode implements NodeService, BlockStore {
 
     /** The outcome of a submitted transaction. */
     sealed interface Fate {
-        record Refused(Refusal refusal) implements Fate {}
+        record Rejected(Rejection rejection) implements Fate {}
 
         record Sealed(TransactionResult result, List<Event> events) implements Fate {
             Sealed(TransactionResult result) {
@@ -424,14 +424,14 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
-    public List<CompletableFuture<Optional<Refusal>>> submit(List<Transaction> transactions) {
+    public List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions) {
         synchronized (this) {
             batches.add(transactions);
         }
         return transactions.stream().map(this::submitOrFail).toList();
     }
 
-    private CompletableFuture<Optional<Refusal>> submitOrFail(Transaction transaction) {
+    private CompletableFuture<Optional<Rejection>> submitOrFail(Transaction transaction) {
         try {
             return submitOne(transaction);
         } catch (RuntimeException fault) {
@@ -439,7 +439,7 @@ public final class FakeNode implements NodeService, BlockStore {
         }
     }
 
-    private CompletableFuture<Optional<Refusal>> submitOne(Transaction transaction) {
+    private CompletableFuture<Optional<Rejection>> submitOne(Transaction transaction) {
         Behaviour now;
         synchronized (this) {
             submitted.add(transaction);
@@ -447,8 +447,8 @@ public final class FakeNode implements NodeService, BlockStore {
         }
         // Outside the lock, since a test may block here.
         Fate fate = now.of(transaction);
-        if (fate instanceof Fate.Refused refused) {
-            return CompletableFuture.completedFuture(Optional.of(refused.refusal()));
+        if (fate instanceof Fate.Rejected refused) {
+            return CompletableFuture.completedFuture(Optional.of(refused.rejection()));
         }
         if (fate instanceof Fate.Sealed result) {
             seal(List.of(transaction), List.of(result.result()), result.events());
@@ -752,7 +752,7 @@ public final class FakeNode implements NodeService, BlockStore {
                     false);
             Outcome outcome = ledger.execute(state(), context, List.of(transaction));
             if (outcome instanceof Outcome.Invalid invalid) {
-                return new Fate.Refused(invalid.refusal());
+                return new Fate.Rejected(invalid.rejection());
             }
             Execution done = (Execution) outcome;
             state.apply(done.changes());

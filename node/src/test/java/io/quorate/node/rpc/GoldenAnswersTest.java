@@ -15,11 +15,11 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.codec.SigningBytes;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -274,7 +274,7 @@ class GoldenAnswersTest {
         call("node.prune", "[8888]");
         call("unsubscribe", "['1']");
         for (int i = 0; i < 5; i++) {
-            rpc.node.behave(transaction -> new FakeNode.Fate.Refused(new Refusal("MEMPOOL_FULL", "no room")));
+            rpc.node.behave(transaction -> new FakeNode.Fate.Rejected(new Rejection("MEMPOOL_FULL", "no room")));
             call("system.quorum.vote", "['a','later','x']");
         }
         call("system.quorum.vote", "['a','later','x']");

@@ -11,7 +11,7 @@ import io.quorate.network.limits.LimitTree;
 import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.types.Rejection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,7 +101,7 @@ class JsonRpcFuzzTest {
         Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()));
         JsonRpc rpc =
                 new JsonRpc(MethodsFixture.of(node, directory, workers), new Permissions(name -> name), 100, () -> 0);
-        node.behave(transaction -> new FakeNode.Fate.Refused(new Refusal("MEMPOOL_FULL", "no room")));
+        node.behave(transaction -> new FakeNode.Fate.Rejected(new Rejection("MEMPOOL_FULL", "no room")));
         try (LogCapture log = new LogCapture("io.quorate.node")) {
             for (long seed = 0; seed < 20_000; seed++) {
                 Random random = new Random(seed);

@@ -160,7 +160,7 @@ class ModuleRpcTest {
                 text.replace("\"step\"", "\"stop\""),
                 text.replace("\"0801\"", "\"0802\""))) {
             assertThat(verifier.verify(forged.getBytes(StandardCharsets.UTF_8), Optional.empty()))
-                    .isInstanceOf(Outcome.Refused.class);
+                    .isInstanceOf(Outcome.Unproven.class);
         }
     }
 }

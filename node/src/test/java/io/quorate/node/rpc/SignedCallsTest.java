@@ -3,8 +3,8 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.lang.reflect.Proxy;
@@ -33,7 +33,7 @@ class SignedCallsTest {
     Path directory;
 
     private static FakeNode.Fate full() {
-        return new FakeNode.Fate.Refused(new Refusal("MEMPOOL_FULL", "no room"));
+        return new FakeNode.Fate.Rejected(new Rejection("MEMPOOL_FULL", "no room"));
     }
 
     @Test

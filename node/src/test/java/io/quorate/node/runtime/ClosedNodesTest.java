@@ -27,11 +27,11 @@ import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.health.PeerSummary;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.VotingPower;
@@ -191,7 +191,7 @@ class ClosedNodesTest {
             awaitRefusal(log, "the node key belongs to no member");
             assertThat(bob.durable()).isEqualTo(Height.ZERO);
             assertThat(alice.submit(LocalNodes.value(alice, 1)).get())
-                    .map(Refusal::code)
+                    .map(Rejection::code)
                     .hasValue("UNKNOWN_SENDER");
 
             awaitHeight(bob, govern(alice, addNodeKey(BOB)));
@@ -202,7 +202,7 @@ class ClosedNodesTest {
             awaitRefusal(log, "the node key is revoked");
             await(() -> alice.peers().isEmpty());
             assertThat(alice.submit(empty(alice, bob.nodeKey())).get())
-                    .map(Refusal::code)
+                    .map(Rejection::code)
                     .hasValue("KEY_REVOKED");
         }
     }

@@ -20,6 +20,8 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt.Step;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +66,8 @@ class LeftBehindTest {
     /** consensus.md, Parameters and upgrades */
     @Test
     void aNodeThatLacksAnUpgradeFetchesNoSnapshot() {
-        node.rules = new EpochRules(node.rules.parameters(), Optional.of("install version 2"));
+        node.rules = new EpochRules(
+                node.rules.parameters(), Rejection.because(RejectionCode.UPGRADE_REQUIRED, "install version 2"));
 
         assertThat(node.run(11)).isEqualTo(FOLLOWING);
     }

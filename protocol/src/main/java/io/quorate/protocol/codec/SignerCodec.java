@@ -71,7 +71,7 @@ public final class SignerCodec {
                     .addAllKeys(opened.keys().stream().map(SignerCodec::toWire).toList()));
         } else if (reply instanceof SignerReply.Signed signed) {
             wire.setSignature(ToWire.signature(signed.signature()));
-        } else if (reply instanceof SignerReply.Refused refused) {
+        } else if (reply instanceof SignerReply.NotSigned refused) {
             wire.setRefused(SignerWire.SignerReply.Refused.newBuilder()
                     .setCause(refused.cause().code())
                     .setReason(refused.reason()));
@@ -125,7 +125,7 @@ public final class SignerCodec {
                         .toList());
             case SIGNATURE -> new SignerReply.Signed(FromWire.signature(wire.getSignature()));
             case REFUSED ->
-                new SignerReply.Refused(
+                new SignerReply.NotSigned(
                         cause(wire.getRefused().getCause()), wire.getRefused().getReason());
             case BODY_NOT_SET -> new SignerReply.Pong();
         };

@@ -6,7 +6,9 @@ import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.View;
@@ -167,7 +169,11 @@ final class BlockTree {
         }
 
         /** The block or an ancestor breaks a rule. */
-        record Invalid(String reason) implements Result {}
+        record Invalid(Rejection rejection) implements Result {
+            Invalid(BlockDefect defect, String message) {
+                this(new Rejection(defect, message));
+            }
+        }
 
         /** An ancestor is missing. */
         record Missing(BlockId block) implements Result {}
@@ -485,7 +491,8 @@ final class BlockTree {
         if (path.blocks().isEmpty()) {
             return path.missing()
                     .<Result>map(Result.Missing::new)
-                    .orElseGet(() -> new Result.Invalid("it branches off below the finalized head"));
+                    .orElseGet(() ->
+                            new Result.Invalid(BlockDefect.WRONG_PARENT, "it branches off below the finalized head"));
         }
         Block parent = head;
         Result result = new Result.Missing(id);
@@ -500,7 +507,9 @@ final class BlockTree {
                 keep(node, Optional.of(result));
             }
             if (result instanceof Result.Invalid invalid) {
-                return block.id().equals(id) ? invalid : new Result.Invalid("its ancestor " + block + " is invalid");
+                return block.id().equals(id)
+                        ? invalid
+                        : new Result.Invalid(BlockDefect.INVALID_ANCESTOR, "its ancestor " + block + " is invalid");
             }
             parent = block;
         }
@@ -510,18 +519,19 @@ final class BlockTree {
 
     private Result run(CheckedBlock checked, Block parent, BlockRules rules) {
         Block block = checked.block();
-        Optional<String> problem = rules.problem(parent.header(), block.header());
+        Optional<Rejection> problem = rules.problem(parent.header(), block.header());
         if (problem.isPresent()) {
             return new Result.Invalid(problem.get());
         }
         if (!checked.isGood()) {
-            return new Result.Invalid("it contains a transaction whose signature is invalid for this chain");
+            return new Result.Invalid(
+                    BlockDefect.INVALID_TRANSACTION_SIGNATURE,
+                    "it contains a transaction whose signature is invalid for this chain");
         }
         Application.Outcome outcome =
                 application.execute(stateAfter(parent.id()), rules.context(block.header()), block.transactions());
         if (outcome instanceof Application.Outcome.Invalid invalid) {
-            return new Result.Invalid(
-                    invalid.refusal().code() + ": " + invalid.refusal().message());
+            return new Result.Invalid(invalid.rejection());
         }
         Execution execution = (Execution) outcome;
         return rules.mismatch(block.header(), execution)

@@ -272,7 +272,7 @@ public final class Consensus {
         boolean counted = count(proposal.vote());
         equivocations.onProposal(epoch, state, proposal.vote(), block);
         if (block.isOverLimits()) {
-            proposals.refuse(state, proposal);
+            proposals.rejectOverLimits(state, proposal);
         }
         progress();
         return counted;
@@ -545,7 +545,7 @@ public final class Consensus {
         }
         if (validation instanceof Voter.Validation.Invalid invalid) {
             state.recordInvalid();
-            effects.invalid(proposal, invalid.reason());
+            effects.invalid(proposal, invalid.rejection());
             tree.checked(proposal.block().id())
                     .ifPresent(block -> equivocations.onProposal(epoch, state, proposal.vote(), block));
         } else if (validation instanceof Voter.Validation.NeedsCertificate needs) {
@@ -755,7 +755,7 @@ public final class Consensus {
     private void addBlock(CheckedBlock checked) {
         if (checked.isOverLimits()) {
             // The header is enough to refuse the block, once the proposer's vote is here. The body was not checked.
-            epoch.open().forEach(state -> proposals.refuseOverLimits(epoch, state, checked));
+            epoch.open().forEach(state -> proposals.rejectIfProposed(epoch, state, checked));
             return;
         }
         if (tree.add(checked)) {

@@ -11,6 +11,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -101,7 +102,7 @@ public interface Effects {
     void counted(Vote vote);
 
     /** Called when a proposal is invalid, so that the view will be nullified. */
-    void invalid(Proposal proposal, String reason);
+    void invalid(Proposal proposal, Rejection rejection);
 
     /** Called when a block that this replica built, with these transactions, was notarized. */
     void proposalAccepted(Round round, List<Transaction> transactions);

@@ -152,7 +152,9 @@ final class Finalizer {
                 // consensus.md, Blocks and execution: a root that then differs from its header stops the node
                 throw new IllegalStateException(
                         "this node's result of block " + block.height() + " differs from the certified one ("
-                                + (result instanceof BlockTree.Result.Invalid invalid ? invalid.reason() : result)
+                                + (result instanceof BlockTree.Result.Invalid invalid
+                                        ? invalid.rejection().message()
+                                        : result)
                                 + "): a module is not deterministic, or this node's software or state is faulty; see docs/build/modules.md");
             }
             Execution execution = valid.execution();

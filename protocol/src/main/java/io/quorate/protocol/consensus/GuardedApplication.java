@@ -9,7 +9,8 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Parameters;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,6 @@ import java.util.function.Supplier;
  * Storage failures are passed through.
  */
 public record GuardedApplication(Application application) implements Application {
-    private static final String INTERNAL = RefusalCode.INTERNAL.name();
 
     @Override
     public Execution genesis(Genesis genesis) {
@@ -45,38 +45,38 @@ public record GuardedApplication(Application application) implements Application
         } catch (StorageException e) {
             throw e;
         } catch (RuntimeException | Error e) {
-            return new Outcome.Invalid(new Refusal(INTERNAL, "executing it failed: " + e));
+            return new Outcome.Invalid(new Rejection(RejectionCode.INTERNAL, "executing it failed: " + e));
         }
     }
 
     @Override
-    public Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction) {
-        return guarded(() -> application.refuse(parent, time, transaction));
+    public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
+        return guarded(() -> application.checkInclusion(parent, time, transaction));
     }
 
     @Override
-    public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
-        return guarded(() -> application.withhold(last, time, transaction));
+    public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
+        return guarded(() -> application.checkAdmission(last, time, transaction));
     }
 
-    private static Optional<Refusal> guarded(Supplier<Optional<Refusal>> check) {
+    private static Optional<Rejection> guarded(Supplier<Optional<Rejection>> check) {
         try {
             return check.get();
         } catch (StorageException e) {
             throw e;
         } catch (RuntimeException | Error e) {
-            return Optional.of(new Refusal(INTERNAL, "checking it failed: " + e));
+            return Optional.of(new Rejection(RejectionCode.INTERNAL, "checking it failed: " + e));
         }
     }
 
     @Override
-    public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
-        return guarded(() -> application.refuseSender(state, transaction));
+    public Optional<Rejection> checkSender(ReadableState state, Transaction transaction) {
+        return guarded(() -> application.checkSender(state, transaction));
     }
 
     @Override
-    public Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
-        return guarded(() -> application.refuseOverBudget(state, time, transaction));
+    public Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
+        return guarded(() -> application.checkBudget(state, time, transaction));
     }
 
     @Override
@@ -100,7 +100,7 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
-    public Optional<String> unsupported(ReadableState state) {
+    public Optional<Rejection> unsupported(ReadableState state) {
         return application.unsupported(state);
     }
 
@@ -115,7 +115,7 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
-    public Optional<Refusal> refuse(ReadableState state, BlockTime time, Evidence evidence) {
-        return guarded(() -> application.refuse(state, time, evidence));
+    public Optional<Rejection> checkEvidence(ReadableState state, BlockTime time, Evidence evidence) {
+        return guarded(() -> application.checkEvidence(state, time, evidence));
     }
 }

@@ -2,7 +2,9 @@ package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
@@ -58,23 +60,23 @@ final class ProposalAssembler {
     /**
      * Refuses the proposals of a block whose header is over the limits, in the views in which its leader voted for it.
      */
-    void refuseOverLimits(EpochState epoch, ViewState state, CheckedBlock checked) {
+    void rejectIfProposed(EpochState epoch, ViewState state, CheckedBlock checked) {
         ValidatorIndex leader = epoch.leader(state.view());
         for (Subject subject : state.tally().subjectsOf(leader, VoteKind.NOTARIZE)) {
             if (subject.block().equals(checked.block().id())
                     && checked.block().header().epoch().equals(epoch.epoch())) {
                 Vote vote = state.tally().voteOf(leader, subject).orElseThrow();
                 equivocations.onProposal(epoch, state, vote, checked);
-                refuse(state, new Proposal(checked.block(), vote));
+                rejectOverLimits(state, new Proposal(checked.block(), vote));
             }
         }
     }
 
     /** Marks a view's proposal as invalid because of its header alone. */
-    void refuse(ViewState state, Proposal proposal) {
+    void rejectOverLimits(ViewState state, Proposal proposal) {
         if (!state.invalid() && !state.proposalSeen()) {
             state.recordInvalid();
-            effects.invalid(proposal, "its header is over the limits");
+            effects.invalid(proposal, new Rejection(BlockDefect.OVER_LIMITS, "its header is over the limits"));
         }
     }
 }

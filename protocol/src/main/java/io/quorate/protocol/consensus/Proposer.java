@@ -115,7 +115,7 @@ final class Proposer {
                 return new Plan.NeedsBlock(missing.block());
             }
             if (result instanceof BlockTree.Result.Invalid invalid) {
-                return new Plan.Impossible(invalid.reason());
+                return new Plan.Impossible(invalid.rejection().message());
             }
         }
         if (epoch.isLast(parent.get().header())
@@ -155,7 +155,7 @@ final class Proposer {
         Application.Outcome outcome = application.propose(state, context, chosen);
         while (outcome instanceof Application.Outcome.Invalid invalid) {
             // An internal failure: transactions that the application refuses were not chosen.
-            String reason = invalid.refusal().message();
+            String reason = invalid.rejection().message();
             if (chosen.isEmpty()) {
                 return new Plan.Impossible(reason);
             }
@@ -223,7 +223,7 @@ final class Proposer {
             // Most pending transactions are in blocks that are not final yet, so this cheap check comes first.
             if (inFlight.contains(transaction.id())
                     || ids.contains(transaction.id())
-                    || application.refuse(state, time, transaction).isPresent()) {
+                    || application.checkInclusion(state, time, transaction).isPresent()) {
                 continue;
             }
             boolean accusation = application.isAccusation(transaction);

@@ -1,10 +1,12 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
@@ -69,7 +71,11 @@ final class Voter {
         record Valid() implements Validation {}
 
         /** The block is invalid, whatever may still arrive. */
-        record Invalid(String reason) implements Validation {}
+        record Invalid(Rejection rejection) implements Validation {
+            Invalid(BlockDefect defect, String message) {
+                this(new Rejection(defect, message));
+            }
+        }
 
         /** A certificate of this view is missing. */
         record NeedsCertificate(View view) implements Validation {}
@@ -94,6 +100,7 @@ final class Voter {
         Block block = proposal.block();
         if (parentView.isBefore(epoch.finalized())) {
             return new Validation.Invalid(
+                    BlockDefect.WRONG_PARENT,
                     "its parent view " + parentView + " is below the finalized view " + epoch.finalized());
         }
         Optional<BlockId> certified = epoch.certifiedBlock(parentView);
@@ -111,7 +118,8 @@ final class Voter {
             return validateReproposal(epoch, block);
         }
         if (!certified.get().equals(block.header().parent())) {
-            return new Validation.Invalid("its parent is not the block of view " + parentView);
+            return new Validation.Invalid(
+                    BlockDefect.WRONG_PARENT, "its parent is not the block of view " + parentView);
         }
         return validateNewBlock(epoch, proposal, now);
     }
@@ -119,7 +127,8 @@ final class Voter {
     /** Only an epoch's last block, or the one at the halt height, may be proposed again. See consensus.md, Epochs. */
     private Validation validateReproposal(EpochState epoch, Block block) {
         if (!epoch.isLast(block.header()) && !config.hasReachedHalt(block.height())) {
-            return new Validation.Invalid("it is proposed again but is not the last of its epoch");
+            return new Validation.Invalid(
+                    BlockDefect.PROPOSED_AGAIN, "it is proposed again but is not the last of its epoch");
         }
         return validateExecution(epoch, block);
     }
@@ -127,7 +136,9 @@ final class Voter {
     private Validation validateNewBlock(EpochState epoch, Proposal proposal, BlockTime now) {
         BlockHeader header = proposal.block().header();
         if (!header.proposer().equals(epoch.leader(proposal.round().view()))) {
-            return new Validation.Invalid("it names proposer " + header.proposer() + ", who does not lead its view");
+            return new Validation.Invalid(
+                    BlockDefect.WRONG_PROPOSER,
+                    "it names proposer " + header.proposer() + ", who does not lead its view");
         }
         Optional<Block> parent = tree.get(header.parent());
         if (parent.isEmpty()) {
@@ -159,7 +170,7 @@ final class Voter {
             return new Validation.NeedsBlock(missing.block());
         }
         if (result instanceof BlockTree.Result.Invalid invalid) {
-            return new Validation.Invalid(invalid.reason());
+            return new Validation.Invalid(invalid.rejection());
         }
         return new Validation.Valid();
     }

@@ -117,7 +117,7 @@ public final class Ingress {
     }
 
     /**
-     * Verifies a message. The input is {@link Input.Received} or {@link Input.Rejected}. It is empty if the message
+     * Verifies a message. The input is {@link Input.Received} or {@link Input.InvalidMessage}. It is empty if the message
      * belongs to an epoch whose validator set is unknown: then the message is held if it may become useful.
      */
     public Optional<Input> receive(PeerId from, Message received) {
@@ -134,8 +134,8 @@ public final class Ingress {
         if (verdict instanceof Verdict.Accepted<Input.Received> accepted) {
             return Optional.of(accepted.verified().value());
         }
-        if (verdict instanceof Verdict.Rejected<Input.Received> rejected) {
-            return Optional.of(new Input.Rejected(from, rejected.peerFault(), rejected.reason()));
+        if (verdict instanceof Verdict.Invalid<Input.Received> rejected) {
+            return Optional.of(new Input.InvalidMessage(from, rejected.peerFault(), rejected.reason()));
         }
         HeldMessages.Held early = new HeldMessages.Held(
                 ((Verdict.Undecided<Input.Received>) verdict).epoch(), from, message, MessageFootprint.of(message));
@@ -189,14 +189,14 @@ public final class Ingress {
 
     /**
      * Decodes a message for snapshot sync, which also runs without a replica. Its proofs are verified there, since they
-     * depend on what was asked. The input is {@link Input.Received} or {@link Input.Rejected}.
+     * depend on what was asked. The input is {@link Input.Received} or {@link Input.InvalidMessage}.
      */
     public static Input snapshot(PeerId from, Message.SnapshotMessage message) {
         try {
             return new Input.Received(
                     from, message, false, new Input.Content.Snapshot(SnapshotContent.decode(message.content())));
         } catch (IllegalArgumentException e) {
-            return new Input.Rejected(from, PeerFault.MALFORMED, String.valueOf(e.getMessage()));
+            return new Input.InvalidMessage(from, PeerFault.MALFORMED, String.valueOf(e.getMessage()));
         }
     }
 

@@ -48,7 +48,7 @@ public sealed interface Input {
     }
 
     /** A peer's message is invalid. */
-    record Rejected(PeerId from, PeerFault peerFault, String reason) implements Input {}
+    record InvalidMessage(PeerId from, PeerFault peerFault, String reason) implements Input {}
 
     /**
      * A peer's message that {@link Ingress} accepted.

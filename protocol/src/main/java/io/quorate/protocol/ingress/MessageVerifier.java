@@ -122,7 +122,7 @@ final class MessageVerifier {
                         && certificate.round().epoch().equals(proposal.round().epoch()));
         return switch (proposals.decide(message)) {
             case WRONG_LEADER ->
-                new Verdict.Rejected<>(
+                new Verdict.Invalid<>(
                         PeerFault.WRONG_LEADER,
                         "a proposal of validator " + proposal.vote().validator() + ", who does not lead round "
                                 + proposal.round());

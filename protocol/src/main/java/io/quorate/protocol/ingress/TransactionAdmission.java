@@ -32,7 +32,7 @@ final class TransactionAdmission {
     Verdict<Content.NewTransactions> admit(List<Transaction> transactions, BlockTime now, AdmissionMeter meter) {
         List<Verified<Transaction>> admitted = new ArrayList<>(transactions.size());
         for (Transaction transaction : transactions) {
-            if (check.refuse(transaction, now).isPresent()) {
+            if (check.checkInclusion(transaction, now).isPresent()) {
                 meter.chargePeer();
                 continue;
             }
@@ -51,7 +51,7 @@ final class TransactionAdmission {
             }
             // An admitted transaction stays admissible. Only in a lane does that also depend on the member's balance.
             boolean admissible = (before == State.ADMITTED && !signer.lane())
-                    || check.withhold(transaction).isEmpty();
+                    || check.checkAdmission(transaction).isEmpty();
             checked.put(transaction.id(), signer.member(), admissible ? State.ADMITTED : State.WITHHELD);
             if (admissible) {
                 admitted.add(accepted.verified());

@@ -1,8 +1,8 @@
 package io.quorate.protocol.ingress;
 
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.util.Optional;
 
@@ -11,7 +11,7 @@ public interface TransactionCheck {
     /** Refuses nothing, so that only signatures are checked. */
     TransactionCheck NONE = new TransactionCheck() {
         @Override
-        public Optional<Refusal> refuse(Transaction transaction, BlockTime now) {
+        public Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now) {
             return Optional.empty();
         }
 
@@ -21,7 +21,7 @@ public interface TransactionCheck {
         }
 
         @Override
-        public Optional<Refusal> withhold(Transaction transaction) {
+        public Optional<Rejection> checkAdmission(Transaction transaction) {
             return Optional.empty();
         }
     };
@@ -32,7 +32,7 @@ public interface TransactionCheck {
      *
      * @param now this node's clock
      */
-    Optional<Refusal> refuse(Transaction transaction, BlockTime now);
+    Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now);
 
     /** Returns the share of the transaction's sender. This is cheap, and does not check the signature. */
     Share share(Transaction transaction);
@@ -41,5 +41,5 @@ public interface TransactionCheck {
      * Decodes the operations, runs their modules' checks, and returns why the transaction must not be pooled or forwarded.
      * This may take milliseconds, so it comes last, and never runs on the replica's thread.
      */
-    Optional<Refusal> withhold(Transaction transaction);
+    Optional<Rejection> checkAdmission(Transaction transaction);
 }

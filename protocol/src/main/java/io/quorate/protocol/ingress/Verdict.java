@@ -10,7 +10,7 @@ public sealed interface Verdict<T> {
     record Accepted<T>(Verified<T> verified) implements Verdict<T> {}
 
     /** The value is invalid, which is the sender's fault; {@code reason} is for the log. */
-    record Rejected<T>(PeerFault peerFault, String reason) implements Verdict<T> {}
+    record Invalid<T>(PeerFault peerFault, String reason) implements Verdict<T> {}
 
     /** The validator set of this epoch is not known, so the value cannot be verified now. This is nobody's fault. */
     record Undecided<T>(Epoch epoch) implements Verdict<T> {}
@@ -20,8 +20,8 @@ public sealed interface Verdict<T> {
         if (this instanceof Accepted<T> accepted) {
             return next.apply(accepted.verified());
         }
-        if (this instanceof Rejected<T> rejected) {
-            return new Rejected<>(rejected.peerFault(), rejected.reason());
+        if (this instanceof Invalid<T> rejected) {
+            return new Invalid<>(rejected.peerFault(), rejected.reason());
         }
         return new Undecided<>(((Undecided<T>) this).epoch());
     }

@@ -18,6 +18,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
@@ -64,12 +65,12 @@ public final class Verifier {
             return new Verdict.Undecided<>(vote.subject().round().epoch());
         }
         if (!set.get().contains(vote.validator())) {
-            return new Verdict.Rejected<>(
+            return new Verdict.Invalid<>(
                     PeerFault.INVALID_SIGNATURE, "validator " + vote.validator() + " is not in the set");
         }
         PublicKey key = set.get().get(vote.validator()).key();
         if (!votes.verify(key, SigningBytes.of(chain, vote.subject()), vote.signature())) {
-            return new Verdict.Rejected<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + vote.subject());
+            return new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + vote.subject());
         }
         return accepted(vote);
     }
@@ -102,7 +103,7 @@ public final class Verifier {
             }
             ValidatorSet set = sets.get(vote.subject().round().epoch()).orElseThrow();
             if (!set.get(vote.validator()).key().equals(answer.query().validator())) {
-                return new Verdict.Rejected<>(PeerFault.MALFORMED, "an answer with votes of another validator");
+                return new Verdict.Invalid<>(PeerFault.MALFORMED, "an answer with votes of another validator");
             }
         }
         return verdict;
@@ -115,7 +116,7 @@ public final class Verifier {
     private <T> Verdict<T> signed(T value, PublicKey by, byte[] message, Signature signature) {
         return votes.verify(by, message, signature)
                 ? accepted(value)
-                : new Verdict.Rejected<>(PeerFault.INVALID_SIGNATURE, "bad signature of validator key " + by.brief());
+                : new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature of validator key " + by.brief());
     }
 
     /** Checks a certificate under the set of its epoch: length, membership and power first, then the signatures. */
@@ -127,16 +128,17 @@ public final class Verifier {
         // consensus.md, Certificates
         ValidatorSet set = known.get();
         Signers signers = certificate.signers();
-        Optional<String> problem = problem(signers, set);
+        Optional<Rejection> problem = problem(signers, set);
         if (problem.isPresent()) {
-            return new Verdict.Rejected<>(PeerFault.INVALID_CERTIFICATE, problem.get());
+            return new Verdict.Invalid<>(
+                    PeerFault.INVALID_CERTIFICATE, problem.get().message());
         }
         byte[] message = SigningBytes.of(chain, certificate.subject());
         int at = 0;
         for (int i = signers.nextAfter(-1); i >= 0; i = signers.nextAfter(i)) {
             Signature signature = certificate.signatures().get(at++);
             if (!votes.verify(set.validators().get(i).key(), message, signature)) {
-                return new Verdict.Rejected<>(
+                return new Verdict.Invalid<>(
                         PeerFault.INVALID_CERTIFICATE,
                         "bad signature of validator " + i + " on " + certificate.subject());
             }
@@ -145,13 +147,16 @@ public final class Verifier {
     }
 
     /** Checks that the signers are a quorum of a set; returns the problem, if not. */
-    private static Optional<String> problem(Signers signers, ValidatorSet set) {
+    private static Optional<Rejection> problem(Signers signers, ValidatorSet set) {
         if (signers.setSize() != set.size()) {
-            return Optional.of("a bitmap of " + signers.setSize() + " for a set of " + set.size());
+            return Rejection.because(
+                    PeerFault.INVALID_CERTIFICATE, "a bitmap of " + signers.setSize() + " for a set of " + set.size());
         }
         return set.isQuorum(signers)
                 ? Optional.empty()
-                : Optional.of("power " + set.powerOf(signers) + " of " + set.total() + " is not a quorum");
+                : Rejection.because(
+                        PeerFault.INVALID_CERTIFICATE,
+                        "power " + set.powerOf(signers) + " of " + set.total() + " is not a quorum");
     }
 
     /** Checks a transaction's chain, key and signature. */
@@ -168,13 +173,13 @@ public final class Verifier {
 
     private Verdict<Transaction> transaction(Transaction transaction, VerifiedTransactions cache) {
         if (!transaction.chain().equals(chain)) {
-            return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, transaction + " is for another chain");
+            return new Verdict.Invalid<>(PeerFault.WRONG_CHAIN, transaction + " is for another chain");
         }
         if (known.contains(transaction)) {
             return accepted(transaction);
         }
         if (!hasValidSignature(transaction)) {
-            return new Verdict.Rejected<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + transaction);
+            return new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + transaction);
         }
         cache.add(transaction);
         return accepted(transaction);
@@ -197,13 +202,13 @@ public final class Verifier {
 
     private Verdict<CheckedBlock> block(Block block, BlockLimits limits, VerifiedTransactions cache) {
         if (!block.header().chain().equals(chain)) {
-            return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, block + " belongs to another chain");
+            return new Verdict.Invalid<>(PeerFault.WRONG_CHAIN, block + " belongs to another chain");
         }
         if (limits.areExceededBy(block.header())) {
             return accepted(new CheckedBlock(block, Optional.of(new Flaw.OverLimits())));
         }
         if (!block.bodyMatchesHeader()) {
-            return new Verdict.Rejected<>(
+            return new Verdict.Invalid<>(
                     PeerFault.INVALID_BLOCK, "the body of " + block + " does not match its header");
         }
         return accepted(new CheckedBlock(block, flaw(block, cache)));
@@ -222,7 +227,7 @@ public final class Verifier {
         boolean foreign = false;
         for (int i = 0; i < block.transactions().size(); i++) {
             Verdict<Transaction> verdict = transaction(block.transactions().get(i), cache);
-            if (verdict instanceof Verdict.Rejected<Transaction> rejected) {
+            if (verdict instanceof Verdict.Invalid<Transaction> rejected) {
                 if (rejected.peerFault() == PeerFault.INVALID_SIGNATURE) {
                     return Optional.of(new Flaw.BadSignature(i));
                 }
@@ -247,10 +252,11 @@ public final class Verifier {
             return new Verdict.Undecided<>(evidence.round().epoch());
         }
         if (evidence instanceof Evidence.ConflictingCertificates certificates) {
-            Optional<String> problem = problem(certificates.first().signers(), set.get())
+            Optional<Rejection> problem = problem(certificates.first().signers(), set.get())
                     .or(() -> problem(certificates.second().signers(), set.get()));
             if (problem.isPresent()) {
-                return new Verdict.Rejected<>(PeerFault.INVALID_EVIDENCE, problem.get());
+                return new Verdict.Invalid<>(
+                        PeerFault.INVALID_EVIDENCE, problem.get().message());
             }
         }
         for (Vote vote : evidence.votes()) {
@@ -261,10 +267,10 @@ public final class Verifier {
         }
         if (evidence instanceof Evidence.InvalidHeader invalid
                 && !sets.limits(evidence.round().epoch()).areExceededBy(invalid.header())) {
-            return new Verdict.Rejected<>(PeerFault.INVALID_EVIDENCE, "the header is within the limits");
+            return new Verdict.Invalid<>(PeerFault.INVALID_EVIDENCE, "the header is within the limits");
         }
         if (evidence instanceof Evidence.InvalidTransaction invalid && hasValidSignature(invalid.transaction())) {
-            return new Verdict.Rejected<>(PeerFault.INVALID_EVIDENCE, invalid.transaction() + " has a valid signature");
+            return new Verdict.Invalid<>(PeerFault.INVALID_EVIDENCE, invalid.transaction() + " has a valid signature");
         }
         return accepted(evidence);
     }

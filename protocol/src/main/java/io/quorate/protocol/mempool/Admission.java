@@ -1,6 +1,6 @@
 package io.quorate.protocol.mempool;
 
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
 
 /** The result of adding a transaction to a mempool. */
 public sealed interface Admission {
@@ -10,12 +10,6 @@ public sealed interface Admission {
     /** A transaction with the same id was pending already; nothing changed. */
     record Known() implements Admission {}
 
-    /** The transaction was refused: a stable code, and a message for people. */
-    record Refused(String code, String message) implements Admission {
-        /** The code if the mempool is full. */
-        public static final String MEMPOOL_FULL = RefusalCode.MEMPOOL_FULL.name();
-
-        /** The code if the sender has too many pending transactions. */
-        public static final String SENDER_SHARE = RefusalCode.SENDER_SHARE.name();
-    }
+    /** The mempool has no room for the transaction. */
+    record Rejected(Rejection rejection) implements Admission {}
 }

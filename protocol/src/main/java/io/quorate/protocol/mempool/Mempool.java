@@ -7,6 +7,8 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
@@ -121,7 +123,7 @@ public final class Mempool {
             return new Admission.Known();
         }
         Entry entry = new Entry(verified, share, viewNumber, hasEvidence.test(transaction), from, sequence++);
-        Optional<Admission.Refused> refused =
+        Optional<Admission.Rejected> refused =
                 entry.isInLane() ? makeRoomInLane(entry) : overQuota(entry).or(() -> makeRoom(entry));
         if (refused.isPresent()) {
             return refused.get();
@@ -146,31 +148,31 @@ public final class Mempool {
         return bySender.getOrDefault(entry.transaction().sender(), Usage.NONE).plus(entry);
     }
 
-    private Optional<Admission.Refused> overQuota(Entry entry) {
+    private Optional<Admission.Rejected> overQuota(Entry entry) {
         Usage usage = usageWith(entry);
         if (usage.count() > config.senderTransactions() || usage.bytes() > config.senderBytes()) {
-            return refused(
-                    Admission.Refused.SENDER_SHARE,
+            return rejected(
+                    RejectionCode.SENDER_SHARE,
                     "with this one the sender would have " + usage.count() + " transactions of " + usage.bytes()
                             + " bytes pending, its quota is " + config.senderTransactions() + " of "
                             + config.senderBytes());
         }
         if (usage.accusations() > MAX_EVIDENCE_PER_SENDER) {
-            return refused(
-                    Admission.Refused.SENDER_SHARE,
+            return rejected(
+                    RejectionCode.SENDER_SHARE,
                     "the sender has " + MAX_EVIDENCE_PER_SENDER
                             + " transactions with evidence pending, which is its quota");
         }
         if (entry.accusation() && used.accusations() >= MAX_EVIDENCE) {
-            return refused(
-                    Admission.Refused.MEMPOOL_FULL,
+            return rejected(
+                    RejectionCode.MEMPOOL_FULL,
                     used.accusations() + " transactions with evidence are pending: the mempool is full");
         }
         return Optional.empty();
     }
 
-    private static Optional<Admission.Refused> refused(String code, String reason) {
-        return Optional.of(new Admission.Refused(code, reason + "; retry later"));
+    private static Optional<Admission.Rejected> rejected(RejectionCode code, String reason) {
+        return Optional.of(new Admission.Rejected(new Rejection(code, reason + "; retry later")));
     }
 
     private NavigableMap<String, Source> sourcesOfMembers(Entry entry) {
@@ -187,7 +189,7 @@ public final class Mempool {
     }
 
     /** Evicts transactions of larger sources, or else of the member's larger keys, until the entry fits. */
-    private Optional<Admission.Refused> makeRoom(Entry entry) {
+    private Optional<Admission.Rejected> makeRoom(Entry entry) {
         Source own = source(entry);
         int size = entry.transaction().size();
         while (used.count() >= config.transactions() || used.bytes() + size > config.bytes()) {
@@ -201,8 +203,8 @@ public final class Mempool {
                     .flatMap(largest -> largest.toEvict(measure))
                     .or(() -> own.toEvictFor(entry, measure));
             if (evicted.isEmpty()) {
-                return refused(
-                        Admission.Refused.MEMPOOL_FULL,
+                return rejected(
+                        RejectionCode.MEMPOOL_FULL,
                         entries.size() + " transactions of " + bytes + " bytes are pending: the mempool is full");
             }
             remove(evicted.get().transaction().id());
@@ -211,14 +213,14 @@ public final class Mempool {
     }
 
     /** A stolen key must not keep its own revocation out of the lane. */
-    private Optional<Admission.Refused> makeRoomInLane(Entry entry) {
+    private Optional<Admission.Rejected> makeRoomInLane(Entry entry) {
         Source lane = source(entry);
         while (lane.count() >= LANE_TRANSACTIONS || lane.size(Measure.BYTES) >= LANE_BYTES) {
             Optional<Entry> evicted =
                     lane.toEvictFor(entry, lane.count() >= LANE_TRANSACTIONS ? Measure.COUNT : Measure.BYTES);
             if (evicted.isEmpty()) {
-                return refused(
-                        Admission.Refused.SENDER_SHARE,
+                return rejected(
+                        RejectionCode.SENDER_SHARE,
                         "member " + entry.share().member() + " has " + lane.count()
                                 + " owner requests, revocations or evidence pending, and its lane is full");
             }

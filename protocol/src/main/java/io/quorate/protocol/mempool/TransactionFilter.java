@@ -2,11 +2,11 @@ package io.quorate.protocol.mempool;
 
 import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.port.Application;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
@@ -21,8 +21,8 @@ import java.util.function.BooleanSupplier;
  */
 public record TransactionFilter(Application application, BlockStore store, BooleanSupplier diskLow)
         implements TransactionCheck {
-    private static final Refusal DISK_FULL = new Refusal(
-            RefusalCode.DISK_FULL.name(),
+    private static final Rejection DISK_FULL = new Rejection(
+            RejectionCode.DISK_FULL,
             "this node's disk is nearly full, so it admits only owner requests, declarations of readiness, revocations"
                     + " and evidence: use another node, and notify the operator");
 
@@ -38,16 +38,16 @@ public record TransactionFilter(Application application, BlockStore store, Boole
 
     /** Returns nothing for a transaction of another chain, which the verifier rejects as that. */
     @Override
-    public Optional<Refusal> refuse(Transaction transaction, BlockTime now) {
+    public Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now) {
         return store.head()
                 .map(head -> head.block().header())
                 .filter(head -> head.chain().equals(transaction.chain()))
                 .flatMap(head -> application
-                        .refuse(store.state(), BlockTime.max(head.time(), now), transaction)
-                        .or(() -> refuseAtDiskReserve(transaction)));
+                        .checkInclusion(store.state(), BlockTime.max(head.time(), now), transaction)
+                        .or(() -> checkDiskReserve(transaction)));
     }
 
-    private Optional<Refusal> refuseAtDiskReserve(Transaction transaction) {
+    private Optional<Rejection> checkDiskReserve(Transaction transaction) {
         return diskLow.getAsBoolean()
                         && !application.share(store.state(), transaction).lane()
                 ? Optional.of(DISK_FULL)
@@ -60,14 +60,11 @@ public record TransactionFilter(Application application, BlockStore store, Boole
     }
 
     @Override
-    public Optional<Refusal> withhold(Transaction transaction) {
+    public Optional<Rejection> checkAdmission(Transaction transaction) {
         // The time is read first. It is then never later than the state, so no reveal is published early.
         BlockTime last = store.head().orElseThrow().block().header().time();
         return store.read(state -> application
-                .withhold(state, last, transaction)
-                .map(refusal -> application
-                        .unsupported(state)
-                        .map(reason -> new Refusal(RefusalCode.UPGRADE_REQUIRED.name(), reason))
-                        .orElse(refusal)));
+                .checkAdmission(state, last, transaction)
+                .map(rejection -> application.unsupported(state).orElse(rejection)));
     }
 }

@@ -7,11 +7,11 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,45 +45,45 @@ public interface Application {
     }
 
     /**
-     * Whether a block of the given time on this state must not hold a transaction; returns the reason. This is so if
-     * the transaction has expired, expires too far in the future, was executed already, {@link #refuseSender} refuses
+     * Checks that a block of the given time on this state may include a transaction. It may not if
+     * the transaction has expired, expires too far in the future, was executed already, {@link #checkSender} rejects
      * it, or it is outside the {@linkplain Share#lane lane} and its member's balance is used up. {@code execute} returns
-     * {@link Outcome.Invalid} exactly if this refuses one of the transactions, an id occurs twice, more than {@link
+     * {@link Outcome.Invalid} exactly if this rejects one of the transactions, an id occurs twice, more than {@link
      * #MAX_ACCUSATIONS} transactions hold evidence, the work exceeds the application's limit, or a used-up balance would
-     * have to pay for a transaction of a lane. A node that cannot read its transaction index may refuse more here, but
+     * have to pay for a transaction of a lane. A node that cannot read its transaction index may reject more here, but
      * not in {@code execute}.
      */
-    Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction);
+    Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction);
 
     /**
-     * Whether a replica should neither forward nor propose a transaction; returns the reason: it must not be published
-     * yet, is certain to fail, or takes a lane and {@link #refuseOverBudget} refuses it. This is not a rule for blocks,
+     * Checks that a replica should forward and propose a transaction. It should not if the transaction must not be
+     * published yet, is certain to fail, or takes a lane and {@link #checkBudget} rejects it. This is not a rule for blocks,
      * which may still hold it. Once a transaction may be published, it always may. This check may be slow, so it runs
      * outside the replica, and must be thread-safe.
      *
      * @param last the last final state
      * @param time the time of the last final block
      */
-    Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction);
+    Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction);
 
     /**
-     * Whether the sender has no right to send a transaction on this state; returns the reason. This is cheap, needs no
+     * Checks that the sender has the right to send a transaction on this state. This is cheap, needs no
      * valid signature, and is as thread-safe as the state.
      */
-    default Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
+    default Optional<Rejection> checkSender(ReadableState state, Transaction transaction) {
         return Optional.empty();
     }
 
     /**
-     * Whether the balance that would pay for a transaction is used up at a time; returns the reason. See ledger.md, Storage
+     * Checks that the balance that would pay for a transaction is not used up at a time. See ledger.md, Storage
      * budget. It is cheap unless the transaction takes a lane and a balance is used up: then it executes the transaction
      * on trial.
      */
-    default Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
+    default Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
         return Optional.empty();
     }
 
-    /** Whose share of the mempool and of a block a transaction uses. As cheap as {@link #refuseSender}. */
+    /** Whose share of the mempool and of a block a transaction uses. As cheap as {@link #checkSender}. */
     default Share share(ReadableState state, Transaction transaction) {
         return Share.GUEST;
     }
@@ -107,10 +107,11 @@ public interface Application {
     }
 
     /**
-     * Why this node cannot execute the block that follows this state, as a line that says what to install. Neither
+     * Checks that this node can execute the block that follows this state. The rejection has the code {@code
+     * UPGRADE_REQUIRED}, and its message says what to install. Neither
      * {@link #execute} nor {@link #propose} may be called on such a state.
      */
-    default Optional<String> unsupported(ReadableState state) {
+    default Optional<Rejection> unsupported(ReadableState state) {
         return Optional.empty();
     }
 
@@ -121,10 +122,10 @@ public interface Application {
     boolean isAccusation(Transaction transaction);
 
     /**
-     * Whether evidence is of no use on a state; returns the reason: its offence is recorded already, or its epoch is in
+     * Checks that evidence can still punish somebody on a state. It cannot if its offence is recorded already, or its epoch is in
      * the future or too old.
      */
-    Optional<Refusal> refuse(ReadableState state, BlockTime time, Evidence evidence);
+    Optional<Rejection> checkEvidence(ReadableState state, BlockTime time, Evidence evidence);
 
     /**
      * The context in which a block is executed.
@@ -151,21 +152,10 @@ public interface Application {
         public static final Share GUEST = new Share("", false);
     }
 
-    /**
-     * Why a transaction is refused: a stable code, and a message for people.
-     *
-     * @param retryAfter after how long the reason ends by itself, if that is known
-     */
-    record Refusal(String code, String message, Optional<Duration> retryAfter) {
-        public Refusal(String code, String message) {
-            this(code, message, Optional.empty());
-        }
-    }
-
     /** The outcome of execution. */
     sealed interface Outcome {
         /** The block is invalid, since it breaks a rule of the application. */
-        record Invalid(Refusal refusal) implements Outcome {}
+        record Invalid(Rejection rejection) implements Outcome {}
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quorate.protocol.port;
 
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.types.Rejection;
 import java.util.Optional;
 
 /**
@@ -9,7 +10,7 @@ import java.util.Optional;
  *
  * @param unsupported why this node cannot execute the epoch's blocks: an upgrade that it lacks, and what to install
  */
-public record EpochRules(Parameters parameters, Optional<String> unsupported) {
+public record EpochRules(Parameters parameters, Optional<Rejection> unsupported) {
     /** The rules of the first epoch. */
     public static EpochRules of(Genesis genesis) {
         return new EpochRules(genesis.parameters(), Optional.empty());

@@ -5,6 +5,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -42,10 +43,10 @@ public interface Observer {
     default void certified(Certificate certificate) {}
 
     /** This replica refused to sign a vote, since it would contradict an earlier one. */
-    default void refused(Subject subject, String reason) {}
+    default void refused(Subject subject, Rejection rejection) {}
 
     /** The proposal that {@code leader} signed was found invalid. Its header may name anybody. */
-    default void invalid(Round round, ValidatorIndex leader, Block block, String reason) {}
+    default void invalid(Round round, ValidatorIndex leader, Block block, Rejection rejection) {}
 
     /**
      * This replica leads a round but could not execute its own block, which is a bug. The culprit is dropped from the
@@ -79,7 +80,7 @@ public interface Observer {
     default void halted(Height height) {}
 
     /** A client's transaction was added to the mempool, or refused. */
-    default void submitted(TransactionId id, Optional<Application.Refusal> refusal) {}
+    default void submitted(TransactionId id, Optional<Rejection> rejection) {}
 
     /** A transaction of a client or a peer was added to the mempool. */
     default void pooled(Transaction transaction) {}

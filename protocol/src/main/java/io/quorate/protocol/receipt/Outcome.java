@@ -31,5 +31,5 @@ public sealed interface Outcome {
             implements Outcome {}
 
     /** A check failed; {@code reason} is for people. */
-    record Refused(Check check, String reason) implements Outcome {}
+    record Unproven(Check check, String reason) implements Outcome {}
 }

@@ -57,7 +57,7 @@ public final class ReceiptVerifier {
         try {
             receipt = StoredForms.receipt(bytes);
         } catch (IllegalArgumentException e) {
-            return new Outcome.Refused(Check.FORM, "not a valid receipt: " + e.getMessage());
+            return new Outcome.Unproven(Check.FORM, "not a valid receipt: " + e.getMessage());
         }
         return verify(receipt, pin);
     }
@@ -85,8 +85,8 @@ public final class ReceiptVerifier {
                     receipt.steps().size(),
                     pin.isPresent(),
                     schemes(receipt));
-        } catch (Refusal refusal) {
-            return new Outcome.Refused(refusal.check, refusal.reason);
+        } catch (CheckFailedException refusal) {
+            return new Outcome.Unproven(refusal.check, refusal.reason);
         }
     }
 
@@ -106,7 +106,7 @@ public final class ReceiptVerifier {
     }
 
     /** Checks certified headers that are to lead from genesis to the last one. Returns the first failed check, if any. */
-    public Optional<Outcome.Refused> verify(List<Step> steps) {
+    public Optional<Outcome.Unproven> verify(List<Step> steps) {
         return verify(Trust.of(genesis), steps);
     }
 
@@ -114,7 +114,7 @@ public final class ReceiptVerifier {
      * Checks that certified headers are validly signed, and that each follows from the one before. That proves nothing
      * about the first one: see {@link #beginsAtGenesis} and {@link #links}. Returns the first failed check, if any.
      */
-    public Optional<Outcome.Refused> verifyFromFirst(List<Step> steps) {
+    public Optional<Outcome.Unproven> verifyFromFirst(List<Step> steps) {
         Step first = steps.get(0);
         return verify(
                 new Trust(
@@ -125,7 +125,7 @@ public final class ReceiptVerifier {
                 steps);
     }
 
-    private Optional<Outcome.Refused> verify(Trust start, List<Step> steps) {
+    private Optional<Outcome.Unproven> verify(Trust start, List<Step> steps) {
         try {
             checkChain(steps.stream().map(Step::header).toList());
             Trust trust = start;
@@ -134,8 +134,8 @@ public final class ReceiptVerifier {
                 trust = Trust.of(step.header(), step.set());
             }
             return Optional.empty();
-        } catch (Refusal refusal) {
-            return Optional.of(new Outcome.Refused(refusal.check, refusal.reason));
+        } catch (CheckFailedException refusal) {
+            return Optional.of(new Outcome.Unproven(refusal.check, refusal.reason));
         }
     }
 
@@ -163,7 +163,7 @@ public final class ReceiptVerifier {
                 && verify(trust, link).isEmpty();
     }
 
-    private void checkChain(List<BlockHeader> headers) throws Refusal {
+    private void checkChain(List<BlockHeader> headers) throws CheckFailedException {
         for (BlockHeader header : headers) {
             require(
                     Check.CHAIN,
@@ -178,7 +178,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private Trust start(Receipt receipt, Optional<Pin> pin) throws Refusal {
+    private Trust start(Receipt receipt, Optional<Pin> pin) throws CheckFailedException {
         if (receipt.checkpoint().isEmpty()) {
             return Trust.of(genesis);
         }
@@ -194,7 +194,7 @@ public final class ReceiptVerifier {
         return Trust.of(header, checkpoint.set());
     }
 
-    private void checkStep(Step step, Trust trust) throws Refusal {
+    private void checkStep(Step step, Trust trust) throws CheckFailedException {
         BlockHeader header = step.header();
         Certificate certificate = step.certificate();
         ValidatorSet set = step.set();
@@ -239,14 +239,14 @@ public final class ReceiptVerifier {
                         + header.epoch() + ": of power " + trust.set().total() + ", "
                         + trust.trustedPower(set, signers) + " signed it");
         Verdict<Certificate> verdict = certificates.certificate(certificate, EpochSets.of(header.epoch(), set));
-        if (verdict instanceof Verdict.Rejected<Certificate> rejected) {
-            throw new Refusal(Check.SIGNATURES, "the certificate of " + block + ": " + rejected.reason());
+        if (verdict instanceof Verdict.Invalid<Certificate> rejected) {
+            throw new CheckFailedException(Check.SIGNATURES, "the certificate of " + block + ": " + rejected.reason());
         }
         require(Check.SIGNATURES, verdict instanceof Verdict.Accepted<Certificate>, "the set is not known");
     }
 
     /** Each header contains the hash of its parent, so the certified header proves all of them. */
-    private static void checkDescent(Receipt receipt) throws Refusal {
+    private static void checkDescent(Receipt receipt) throws CheckFailedException {
         BlockHeader below = receipt.last().header();
         for (int i = receipt.descent().size() - 1; i >= 0; i--) {
             BlockHeader header = receipt.descent().get(i);
@@ -258,7 +258,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private static void checkPinned(Receipt receipt, Optional<Pin> pin) throws Refusal {
+    private static void checkPinned(Receipt receipt, Optional<Pin> pin) throws CheckFailedException {
         if (pin.isPresent()) {
             require(
                     Check.CHECKPOINT,
@@ -275,7 +275,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private void checkClaim(Receipt receipt) throws Refusal {
+    private void checkClaim(Receipt receipt) throws CheckFailedException {
         if (receipt.claim() instanceof Receipt.Entry entry) {
             check(receipt.proven(), entry);
         } else if (receipt.claim() instanceof Receipt.Execution execution) {
@@ -285,7 +285,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private void check(BlockHeader header, Receipt.Unexecuted unexecuted) throws Refusal {
+    private void check(BlockHeader header, Receipt.Unexecuted unexecuted) throws CheckFailedException {
         check(header, unexecuted.entry());
         byte[] value = requirePresent(
                 Check.PROOF,
@@ -309,7 +309,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private void check(BlockHeader header, Receipt.Entry entry) throws Refusal {
+    private void check(BlockHeader header, Receipt.Entry entry) throws CheckFailedException {
         checkProof(header, entry);
         Deque<Reference> due = new ArrayDeque<>(references(entry));
         for (Receipt.Entry part : entry.parts()) {
@@ -329,7 +329,7 @@ public final class ReceiptVerifier {
                 .orElse(List.of());
     }
 
-    private void checkProof(BlockHeader header, Receipt.Entry entry) throws Refusal {
+    private void checkProof(BlockHeader header, Receipt.Entry entry) throws CheckFailedException {
         StateKey key = requirePresent(
                 Check.NAME,
                 names.key(entry.kind(), entry.name()),
@@ -350,7 +350,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private static void check(BlockHeader header, Receipt.Execution execution) throws Refusal {
+    private static void check(BlockHeader header, Receipt.Execution execution) throws CheckFailedException {
         // The number of leaves is not part of the root, so it is taken from the header.
         MerkleProof path = new MerkleProof(execution.index(), header.transactionCount(), execution.siblings());
         require(
@@ -367,25 +367,25 @@ public final class ReceiptVerifier {
         return headers;
     }
 
-    private static void require(Check check, boolean holds, String otherwise) throws Refusal {
+    private static void require(Check check, boolean holds, String otherwise) throws CheckFailedException {
         if (!holds) {
-            throw new Refusal(check, otherwise);
+            throw new CheckFailedException(check, otherwise);
         }
     }
 
-    private static <T> T requirePresent(Check check, Optional<T> value, String otherwise) throws Refusal {
+    private static <T> T requirePresent(Check check, Optional<T> value, String otherwise) throws CheckFailedException {
         if (value.isEmpty()) {
-            throw new Refusal(check, otherwise);
+            throw new CheckFailedException(check, otherwise);
         }
         return value.get();
     }
 
     /** Carries a failed check out of the nested methods; has no stack trace. */
-    private static final class Refusal extends Exception {
+    private static final class CheckFailedException extends Exception {
         private final Check check;
         private final String reason;
 
-        Refusal(Check check, String reason) {
+        CheckFailedException(Check check, String reason) {
             super(reason, null, false, false);
             this.check = check;
             this.reason = reason;

@@ -31,6 +31,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Receipt.Step;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.Subject;
@@ -263,16 +264,16 @@ final class ConsensusEffects implements Effects {
         if (key.isEmpty() || self.isEmpty()) {
             return false;
         }
-        Optional<String> refusal =
+        Optional<Rejection> rejection =
                 voteSigner.sign(new SigningRequest.OfVote(key.get(), subject, proposed), self.get(), use);
-        refusal.ifPresent(reason -> observer.refused(subject, reason));
-        return refusal.isEmpty();
+        rejection.ifPresent(reason -> observer.refused(subject, reason));
+        return rejection.isEmpty();
     }
 
     /** Whether a vote that waits for its signature should not be requested again. */
     boolean isExpired(Subject subject) {
         return !subject.round().isAfter(state.get().closed())
-                || safetyRules.refuse(subject).isPresent();
+                || safetyRules.check(subject).isPresent();
     }
 
     @Override
@@ -471,8 +472,8 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void invalid(Proposal proposal, String reason) {
-        observer.invalid(proposal.round(), proposal.vote().validator(), proposal.block(), reason);
+    public void invalid(Proposal proposal, Rejection rejection) {
+        observer.invalid(proposal.round(), proposal.vote().validator(), proposal.block(), rejection);
     }
 
     @Override

@@ -116,7 +116,7 @@ final class EvidenceGossip {
         BlockTime time = state.head().header().time();
         if (replicaPorts
                 .application()
-                .refuse(replicaPorts.store().state(), time, evidence)
+                .checkEvidence(replicaPorts.store().state(), time, evidence)
                 .isEmpty()) {
             return false;
         }

@@ -21,7 +21,6 @@ import io.quorate.protocol.ingress.Input.Content;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
-import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.SigningJournal;
@@ -34,7 +33,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Subject;
@@ -261,7 +260,7 @@ public final class Replica implements Ingress.Knowledge {
             keyGuard.onSignerOpened(opened.keys());
         } else if (input instanceof Input.Submitted submitted) {
             onSubmitted(submitted.transactions());
-        } else if (input instanceof Input.Rejected rejected) {
+        } else if (input instanceof Input.InvalidMessage rejected) {
             outbox.penalize(rejected.from(), rejected.peerFault(), rejected.reason());
         } else if (input instanceof Input.Connected connected) {
             onConnected(connected.peer(), connected.validator());
@@ -284,7 +283,7 @@ public final class Replica implements Ingress.Knowledge {
                     || message instanceof Message.HistoryRequest
                     || message instanceof Message.HistoryResponse;
         }
-        return !(input instanceof Input.Rejected);
+        return !(input instanceof Input.InvalidMessage);
     }
 
     private void onMessage(PeerId from, Input.Received received) {
@@ -460,7 +459,7 @@ public final class Replica implements Ingress.Knowledge {
     private <T> void handle(PeerId from, Verdict<T> verdict, Consumer<Verified<T>> effect) {
         if (verdict instanceof Verdict.Accepted<T> accepted) {
             effect.accept(accepted.verified());
-        } else if (verdict instanceof Verdict.Rejected<T> rejected) {
+        } else if (verdict instanceof Verdict.Invalid<T> rejected) {
             outbox.penalize(from, rejected.peerFault(), rejected.reason());
         }
     }
@@ -625,12 +624,11 @@ public final class Replica implements Ingress.Knowledge {
     /** Transactions of clients. All are pooled before any is proposed. The observer is told which were accepted. */
     private void onSubmitted(List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
-            Optional<Application.Refusal> refusal = effects.rules()
+            Optional<Rejection> rejection = effects.rules()
                     .unsupported()
-                    .map(reason -> new Application.Refusal(RefusalCode.UPGRADE_REQUIRED.name(), reason))
                     .or(() -> pool.add(transaction, Optional.empty(), consensus.state(), now));
             outbox.afterStep(
-                    () -> replicaPorts.observer().submitted(transaction.value().id(), refusal));
+                    () -> replicaPorts.observer().submitted(transaction.value().id(), rejection));
         }
         notifyPending();
     }

@@ -11,12 +11,12 @@ import io.quorate.protocol.mempool.Isolation;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.port.Application;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -98,25 +98,27 @@ final class TransactionPool {
     }
 
     /** Adds a transaction of a client or a peer; returns the reason if it is refused. A pending one is not an error. */
-    Optional<Refusal> add(Verified<Transaction> verified, Optional<PeerId> from, ConsensusState state, BlockTime now) {
+    Optional<Rejection> add(
+            Verified<Transaction> verified, Optional<PeerId> from, ConsensusState state, BlockTime now) {
         Transaction transaction = verified.value();
         if (mempool.contains(transaction.id())) {
             return Optional.empty();
         }
         if (banned.containsKey(transaction.id())) {
-            return Optional.of(new Refusal(RefusalCode.INTERNAL.name(), "a block with it could not be executed"));
+            return Optional.of(new Rejection(RejectionCode.INTERNAL, "a block with it could not be executed"));
         }
         BlockTime last = state.head().header().time();
         // The ingress has checked this too, but the transaction may have become final since.
-        Optional<Refusal> refusal =
-                replicaPorts.application().refuse(replicaPorts.store().state(), BlockTime.max(last, now), transaction);
-        if (refusal.isPresent()) {
-            return refusal;
+        Optional<Rejection> rejection = replicaPorts
+                .application()
+                .checkInclusion(replicaPorts.store().state(), BlockTime.max(last, now), transaction);
+        if (rejection.isPresent()) {
+            return rejection;
         }
         Share share = replicaPorts.application().share(replicaPorts.store().state(), transaction);
         Admission admission = mempool.add(verified, share, from, viewsEntered);
-        if (admission instanceof Admission.Refused refused) {
-            return Optional.of(new Refusal(refused.code(), refused.message()));
+        if (admission instanceof Admission.Rejected rejected) {
+            return Optional.of(rejected.rejection());
         }
         if (admission instanceof Admission.Added) {
             added.add(new NewTransaction(transaction, from));
@@ -299,7 +301,7 @@ final class TransactionPool {
         for (Transaction transaction : pending()) {
             if (application.isAccusation(transaction)
                     && application
-                            .withhold(replicaPorts.store().state(), time, transaction)
+                            .checkAdmission(replicaPorts.store().state(), time, transaction)
                             .isPresent()) {
                 useless.add(transaction.id());
             }
@@ -340,7 +342,7 @@ final class TransactionPool {
         mempool.dropRefused(transaction -> isSenderRefused(transaction)
                 || replicaPorts
                         .application()
-                        .refuseOverBudget(replicaPorts.store().state(), soon, transaction)
+                        .checkBudget(replicaPorts.store().state(), soon, transaction)
                         .isPresent());
     }
 
@@ -348,7 +350,7 @@ final class TransactionPool {
     boolean isSenderRefused(Transaction transaction) {
         return replicaPorts
                 .application()
-                .refuseSender(replicaPorts.store().state(), transaction)
+                .checkSender(replicaPorts.store().state(), transaction)
                 .isPresent();
     }
 

@@ -2,6 +2,7 @@ package io.quorate.protocol.replica;
 
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.safety.SafetyRules;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -21,18 +22,18 @@ record VoteSigner(EpochSigner signer, SigningJournal journal, SafetyRules safety
      * @param use gets the vote at most once, now or in a later step
      * @return the reason, if the vote is not allowed
      */
-    Optional<String> sign(SigningRequest.OfVote request, ValidatorIndex validator, Consumer<Vote> use) {
+    Optional<Rejection> sign(SigningRequest.OfVote request, ValidatorIndex validator, Consumer<Vote> use) {
         Subject subject = request.subject();
         Optional<Vote> before = safetyRules.find(subject);
         if (before.isPresent()) {
             use.accept(before.get());
             return Optional.empty();
         }
-        Optional<String> refusal = safetyRules.refuse(subject);
-        if (refusal.isEmpty()) {
+        Optional<Rejection> rejection = safetyRules.check(subject);
+        if (rejection.isEmpty()) {
             signer.sign(request, signature -> use.accept(record(new Vote(subject, validator, signature))));
         }
-        return refusal;
+        return rejection;
     }
 
     private Vote record(Vote vote) {

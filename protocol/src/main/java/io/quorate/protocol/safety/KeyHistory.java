@@ -4,6 +4,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.Subject;
@@ -76,13 +77,15 @@ public final class KeyHistory {
             return new SignerReply.Signed(before.get().signature());
         }
         if (closed.contains(subject.round().epoch())) {
-            return new SignerReply.Refused(SignerReply.Cause.CLOSED_ROUND, subject + ": its epoch is closed");
+            return new SignerReply.NotSigned(SignerReply.Cause.CLOSED_ROUND, subject + ": its epoch is closed");
         }
-        Optional<String> refusal = rules.refuse(subject);
-        if (refusal.isPresent()) {
-            return new SignerReply.Refused(
-                    subject.round().isAfter(floor()) ? SignerReply.Cause.CONFLICT : SignerReply.Cause.CLOSED_ROUND,
-                    subject + ": " + refusal.get());
+        Optional<Rejection> rejection = rules.check(subject);
+        if (rejection.isPresent()) {
+            return new SignerReply.NotSigned(
+                    rejection.get().is(SafetyRules.UnsafeVote.NOT_ABOVE_FLOOR)
+                            ? SignerReply.Cause.CLOSED_ROUND
+                            : SignerReply.Cause.CONFLICT,
+                    subject + ": " + rejection.get().message());
         }
         Vote vote = new Vote(subject, NO_INDEX, signing.get());
         journal.append(new Entry.Signed(vote));

@@ -1,5 +1,6 @@
 package io.quorate.protocol.safety;
 
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
@@ -22,8 +23,18 @@ public final class SafetyRules {
 
     private Round floor = Round.GENESIS;
 
+    /** The ways in which a vote can be unsafe to sign. */
+    public enum UnsafeVote implements Rejection.Code {
+        /** What was signed in the vote's round is no longer known. */
+        NOT_ABOVE_FLOOR,
+        /** Together with an earlier vote, the vote would be evidence of equivocation. */
+        CONTRADICTS_EARLIER_VOTE,
+        /** The vote is a notarize vote in a round that this validator has voted to nullify. */
+        NOTARIZE_AFTER_NULLIFY
+    }
+
     /**
-     * Checks whether this subject may be signed; returns the reason if not. It is refused if
+     * Checks that this subject may be signed. It is rejected if
      *
      * <ol>
      *   <li>its round is at or below the floor;
@@ -31,16 +42,19 @@ public final class SafetyRules {
      *   <li>it is a notarize after a nullify of the same round.
      * </ol>
      */
-    public Optional<String> refuse(Subject subject) {
+    public Optional<Rejection> check(Subject subject) {
         if (!subject.round().isAfter(floor)) {
-            return Optional.of("round " + subject.round() + " is not above the floor " + floor);
+            return Rejection.because(
+                    UnsafeVote.NOT_ABOVE_FLOOR, "round " + subject.round() + " is not above the floor " + floor);
         }
         for (Subject held : ofRound(subject.round())) {
             if (held.contradicts(subject)) {
-                return Optional.of("it contradicts the " + held + " signed before");
+                return Rejection.because(
+                        UnsafeVote.CONTRADICTS_EARLIER_VOTE, "it contradicts the " + held + " signed before");
             }
             if (held.kind() == VoteKind.NULLIFY && subject.kind() == VoteKind.NOTARIZE) {
-                return Optional.of("round " + subject.round() + " was nullified before");
+                return Rejection.because(
+                        UnsafeVote.NOTARIZE_AFTER_NULLIFY, "round " + subject.round() + " was nullified before");
             }
         }
         return Optional.empty();

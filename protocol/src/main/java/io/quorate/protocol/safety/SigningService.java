@@ -71,7 +71,7 @@ public final class SigningService {
                     + open.chain().shortHex() + ": give both the same --chain");
         }
         if (served.isPresent()) {
-            return new SignerReply.Refused(
+            return new SignerReply.NotSigned(
                     SignerReply.Cause.BUSY,
                     "the signer serves node " + served.get().node());
         }
@@ -109,6 +109,6 @@ public final class SigningService {
     }
 
     private static SignerReply invalid(String reason) {
-        return new SignerReply.Refused(SignerReply.Cause.INVALID_REQUEST, reason);
+        return new SignerReply.NotSigned(SignerReply.Cause.INVALID_REQUEST, reason);
     }
 }

@@ -11,7 +11,9 @@ import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Receipt.Step;
+import io.quorate.protocol.types.Rejection;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -118,7 +120,7 @@ public final class Restoration implements AutoCloseable {
      * @param offer of the chosen block, with a verified path
      * @return the problem, if the offer does not fit the state; then another one may be tried
      */
-    public Optional<String> seal(Offer offer) {
+    public Optional<Rejection> seal(Offer offer) {
         if (!isComplete() || !current.equals(Optional.of(offer.header()))) {
             throw new IllegalStateException(
                     "the state of block " + offer.header().height() + " is not staged");
@@ -140,7 +142,8 @@ public final class Restoration implements AutoCloseable {
                         header.stateRoot(),
                         offer.set()));
         if (epoch.isEmpty()) {
-            return Optional.of("the snapshot lacks the block that its epoch began with");
+            return Rejection.because(
+                    PeerFault.INVALID_CERTIFICATE, "the snapshot lacks the block that its epoch began with");
         }
         layout.derive(staging(), progress());
         staging().seal(new Beginning(first, offer.block(), epoch.get(), offer.path()));

@@ -119,9 +119,9 @@ final class SnapshotDownload {
     private void onPart(Server server, StateRange range, Part part) {
         server.timeouts = 0;
         server.parts++;
-        Optional<SnapshotLayout.Audit.Invalid> invalid = malformed(part, range)
-                .map(reason -> new SnapshotLayout.Audit.Invalid(reason, false))
-                .or(() -> restoration.add(part.entries()));
+        Optional<SnapshotLayout.Audit.Invalid> invalid =
+                malformed(part, range).or(() -> restoration.add(part.entries()));
+
         if (invalid.isEmpty()) {
             release(server, part.last() ? Optional.empty() : Optional.of(new StateRange(part.next(), range.to())));
             if (server.scan.isDone() && !restoration.isComplete()) {
@@ -135,16 +135,17 @@ final class SnapshotDownload {
     }
 
     /** A part must answer the request, and be large enough to bring the transfer forward. */
-    private Optional<String> malformed(Part part, StateRange range) {
+    private Optional<SnapshotLayout.Audit.Invalid> malformed(Part part, StateRange range) {
         StateRange rest = range;
         for (StateEntry entry : part.entries()) {
             if (!rest.contains(entry.key())) {
-                return Optional.of("the entry " + entry.key() + " was not requested");
+                return Optional.of(
+                        new SnapshotLayout.Audit.Invalid("the entry " + entry.key() + " was not requested", false));
             }
             rest = rest.after(entry.key());
         }
         return !part.last() && StateEntry.bytes(part.entries()) < partBytes
-                ? Optional.of("a part is too small")
+                ? Optional.of(new SnapshotLayout.Audit.Invalid("a part is too small", false))
                 : Optional.empty();
     }
 

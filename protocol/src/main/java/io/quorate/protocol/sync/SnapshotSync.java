@@ -15,6 +15,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Receipt.Step;
+import io.quorate.protocol.types.Rejection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +102,7 @@ public final class SnapshotSync implements AutoCloseable {
             peers.connected(connected.peer(), connected.validator());
         } else if (input instanceof Input.Disconnected disconnected) {
             peers.disconnected(disconnected.peer());
-        } else if (input instanceof Input.Rejected rejected) {
+        } else if (input instanceof Input.InvalidMessage rejected) {
             peers.reject(rejected.from(), rejected.peerFault(), rejected.reason());
         } else if (input instanceof Input.Fired && !finished) {
             onTick(now);
@@ -227,12 +228,15 @@ public final class SnapshotSync implements AutoCloseable {
             restoration.discard();
             status = new SyncStatus.Following();
         } else if (restoration.isComplete()) {
-            Optional<String> problem = restoration.seal(candidate.offer());
+            Optional<Rejection> problem = restoration.seal(candidate.offer());
             if (problem.isEmpty()) {
                 finish(new SyncStatus.Restored(candidate.height()));
             } else {
                 // The state stays, for the offer of another peer.
-                peers.reject(candidate.author(), PeerFault.INVALID_CERTIFICATE, problem.get());
+                peers.reject(
+                        candidate.author(),
+                        PeerFault.INVALID_CERTIFICATE,
+                        problem.get().message());
                 retry();
             }
         } else if (running.ticks() >= downloadTimeoutTicks && !running.hasHonestServer()) {

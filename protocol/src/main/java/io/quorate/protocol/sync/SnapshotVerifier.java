@@ -52,10 +52,10 @@ public record SnapshotVerifier(Genesis genesis, SignatureScheme votes, Optional<
     }
 
     /** A problem, and its description for people. */
-    public record Rejection(Problem problem, String reason) {}
+    public record FailedCheck(Problem problem, String reason) {}
 
     /** Verifies a reply that has an offer; empty if it is accepted. */
-    public Optional<Rejection> verify(Reply proof, BlockTime now) {
+    public Optional<FailedCheck> verify(Reply proof, BlockTime now) {
         Offer offer = proof.offer().orElseThrow();
         ReceiptVerifier verifier = new ReceiptVerifier(genesis, votes, (kind, name) -> Optional.empty());
         if (anchor().isGenesis() && proof.trusted().isPresent() && !verifier.beginsAtGenesis(offer.path())) {
@@ -64,8 +64,8 @@ public record SnapshotVerifier(Genesis genesis, SignatureScheme votes, Optional<
                     "the snapshot is not proven from genesis, but from block "
                             + proof.trusted().get().header().height());
         }
-        Optional<Rejection> invalid =
-                anchor().checkPath(offer, verifier).map(refused -> new Rejection(Problem.INVALID, refused.reason()));
+        Optional<FailedCheck> invalid =
+                anchor().checkPath(offer, verifier).map(refused -> new FailedCheck(Problem.INVALID, refused.reason()));
         if (invalid.isPresent()
                 || start().filter(pin -> !pin.is(offer.header())).isEmpty()) {
             return invalid;
@@ -93,7 +93,7 @@ public record SnapshotVerifier(Genesis genesis, SignatureScheme votes, Optional<
                 : Optional.empty();
     }
 
-    private static Optional<Rejection> reject(Problem problem, String reason) {
-        return Optional.of(new Rejection(problem, reason));
+    private static Optional<FailedCheck> reject(Problem problem, String reason) {
+        return Optional.of(new FailedCheck(problem, reason));
     }
 }

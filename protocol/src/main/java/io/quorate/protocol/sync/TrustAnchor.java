@@ -49,7 +49,7 @@ record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set,
      * Checks an offer's path, and returns the first failed check, if any. Unless the path begins at genesis, the offer may
      * still be invented from end to end: see {@link #proves}.
      */
-    Optional<Outcome.Refused> checkPath(Offer offer, ReceiptVerifier verifier) {
+    Optional<Outcome.Unproven> checkPath(Offer offer, ReceiptVerifier verifier) {
         return isGenesis() ? verifier.verify(offer.path()) : verifier.verifyFromFirst(offer.path());
     }
 

@@ -6,7 +6,7 @@ import java.util.Locale;
  * The kinds of faults of a peer. Each needs content that no honest node sends, whatever third parties do. A rate or a
  * late message is never a fault (network.md, Defence).
  */
-public enum PeerFault {
+public enum PeerFault implements Rejection.Code {
     /** Bytes that cannot be decoded. */
     MALFORMED,
     INVALID_SIGNATURE,

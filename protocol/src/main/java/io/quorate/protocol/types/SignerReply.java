@@ -23,7 +23,7 @@ public sealed interface SignerReply {
     record Signed(Signature signature) implements SignerReply {}
 
     /** Nothing was signed. */
-    record Refused(Cause cause, String reason) implements SignerReply {}
+    record NotSigned(Cause cause, String reason) implements SignerReply {}
 
     /** The reply to a ping. */
     record Pong() implements SignerReply {}

@@ -46,7 +46,7 @@ class SignerCodecTest {
                 new SignerReply.Opened(
                         List.of(new SignerReply.HeldKey(key, samples.signature(), List.of(samples.vote())))));
         check("signed", new SignerReply.Signed(samples.signature()));
-        check("refused", new SignerReply.Refused(SignerReply.Cause.CONFLICT, "no"));
+        check("refused", new SignerReply.NotSigned(SignerReply.Cause.CONFLICT, "no"));
         Golden.check("signing-handshake", SigningBytes.of(samples.chain(), new PeerId("12D3KooW")));
     }
 

@@ -103,7 +103,7 @@ class EvidenceVerifierTest {
     private void assertRejected(Evidence evidence, PeerFault peerFault) {
         assertThat(verifier.evidence(evidence, SETS))
                 .isInstanceOfSatisfying(
-                        Verdict.Rejected.class,
+                        Verdict.Invalid.class,
                         rejected -> assertThat(rejected.peerFault()).isEqualTo(peerFault));
     }
 

@@ -7,10 +7,10 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.ingress.CheckedTransactions.State;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 class TransactionAdmissionTest {
     private static final ChainId CHAIN = new ChainId(Hash.ZERO);
     private static final Signer KEY = SignatureSchemes.ed25519().signer(new byte[32]);
-    private static final Optional<Refusal> NO = Optional.of(new Refusal("NO", "refused by the test"));
+    private static final Optional<Rejection> NO = Optional.of(new Rejection("NO", "refused by the test"));
 
     private final List<String> charged = new ArrayList<>();
     private Share share = new Share("acme", false);
-    private Optional<Refusal> refused = Optional.empty();
-    private Optional<Refusal> withheld = Optional.empty();
+    private Optional<Rejection> refused = Optional.empty();
+    private Optional<Rejection> withheld = Optional.empty();
     private boolean hasTimeLeft = true;
     private int decoded;
 
@@ -34,7 +34,7 @@ class TransactionAdmissionTest {
             new Verifier(CHAIN, SignatureSchemes.ed25519(), SignatureSchemes.ed25519(), VerifiedTransactions.NONE),
             new TransactionCheck() {
                 @Override
-                public Optional<Refusal> refuse(Transaction transaction, BlockTime now) {
+                public Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now) {
                     return refused;
                 }
 
@@ -44,7 +44,7 @@ class TransactionAdmissionTest {
                 }
 
                 @Override
-                public Optional<Refusal> withhold(Transaction transaction) {
+                public Optional<Rejection> checkAdmission(Transaction transaction) {
                     decoded++;
                     return withheld;
                 }
@@ -107,7 +107,7 @@ class TransactionAdmissionTest {
     void aForgeryCostsOnlyThePeerAndDoesNotKeepTheOriginalOut() {
         assertThat(forged().id()).isEqualTo(signed().id());
 
-        assertThat(admission.admit(List.of(forged()), BlockTime.EPOCH, meter)).isInstanceOf(Verdict.Rejected.class);
+        assertThat(admission.admit(List.of(forged()), BlockTime.EPOCH, meter)).isInstanceOf(Verdict.Invalid.class);
         assertThat(isAdmitted(signed())).isTrue();
         assertThat(isAdmitted(forged())).isFalse();
 

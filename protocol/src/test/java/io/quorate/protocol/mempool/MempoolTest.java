@@ -451,8 +451,8 @@ class MempoolTest {
     }
 
     private static String code(Admission admission) {
-        if (admission instanceof Admission.Refused refused) {
-            return refused.code();
+        if (admission instanceof Admission.Rejected refused) {
+            return refused.rejection().code();
         }
         return admission instanceof Admission.Known ? "known" : "added";
     }

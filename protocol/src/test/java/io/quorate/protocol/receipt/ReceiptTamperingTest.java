@@ -34,8 +34,8 @@ class ReceiptTamperingTest {
         Map<Check, Integer> refusals = new EnumMap<>(Check.class);
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
             Outcome outcome = VERIFIER.verify(flipped(bytes, bit), pin);
-            assertThat(outcome).as("bit %d of %d", bit, 8 * bytes.length).isInstanceOf(Outcome.Refused.class);
-            refusals.merge(((Outcome.Refused) outcome).check(), 1, Integer::sum);
+            assertThat(outcome).as("bit %d of %d", bit, 8 * bytes.length).isInstanceOf(Outcome.Unproven.class);
+            refusals.merge(((Outcome.Unproven) outcome).check(), 1, Integer::sum);
         }
         return refusals;
     }
@@ -118,7 +118,7 @@ class ReceiptTamperingTest {
             int at = i;
             assertThat(verify(others[i]))
                     .isInstanceOfSatisfying(
-                            Outcome.Refused.class,
+                            Outcome.Unproven.class,
                             refused -> assertThat(refused.check())
                                     .as("form %d", at)
                                     .isEqualTo(Check.FORM));

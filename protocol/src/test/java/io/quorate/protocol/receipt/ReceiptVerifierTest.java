@@ -73,7 +73,7 @@ class ReceiptVerifierTest {
     private static void refused(Outcome outcome, Check check) {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class,
+                        Outcome.Unproven.class,
                         refused ->
                                 assertThat(refused.check()).as(refused.reason()).isEqualTo(check));
     }

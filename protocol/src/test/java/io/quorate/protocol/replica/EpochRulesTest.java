@@ -23,6 +23,8 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Subject;
@@ -88,8 +90,10 @@ class EpochRulesTest {
         }
 
         @Override
-        public Optional<String> unsupported(ReadableState state) {
-            return state.get(CHANGED).flatMap(any -> unsupported);
+        public Optional<Rejection> unsupported(ReadableState state) {
+            return state.get(CHANGED)
+                    .flatMap(any -> unsupported)
+                    .map(reason -> new Rejection(RejectionCode.UPGRADE_REQUIRED, reason));
         }
     }
 
@@ -253,7 +257,9 @@ class EpochRulesTest {
             assertThat(solo.cast()).allMatch(subject -> subject.round().epoch().isBefore(SECOND.epoch()));
             assertThat(solo.sent(Message.RangeRequest.class)).isEmpty();
             assertThat(solo.replica().snapshot().syncTarget()).isEmpty();
-            assertThat(solo.replica().snapshot().rules().unsupported()).hasValue(MISSING);
+            assertThat(solo.replica().snapshot().rules().unsupported())
+                    .map(Rejection::message)
+                    .hasValue(MISSING);
         }
     }
 
@@ -282,7 +288,7 @@ class EpochRulesTest {
         assertThat(solo.sent(Message.BlockResponse.class))
                 .extracting(response -> response.block().id())
                 .containsExactly(last.id());
-        assertThat(solo.refusedTransactions).containsExactly(new Application.Refusal("UPGRADE_REQUIRED", MISSING));
+        assertThat(solo.refusedTransactions).containsExactly(new Rejection("UPGRADE_REQUIRED", MISSING));
     }
 
     @Test

@@ -389,6 +389,6 @@ class KeyRotationTest {
     private Optional<SnapshotVerifier.Problem> rejection(Reply reply, Optional<Head> own, Optional<Pin> trusted) {
         return new SnapshotVerifier(chain.genesis, TestChain.SCHEME, own, trusted)
                 .verify(reply, node.clock)
-                .map(SnapshotVerifier.Rejection::problem);
+                .map(SnapshotVerifier.FailedCheck::problem);
     }
 }

@@ -21,6 +21,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -408,13 +409,13 @@ class LivenessTest {
         }
 
         @Override
-        public Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction) {
+        public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
             return Optional.empty();
         }
 
         @Override
-        public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
-            return log.withhold(last, time, transaction);
+        public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
+            return log.checkAdmission(last, time, transaction);
         }
 
         @Override
@@ -428,8 +429,8 @@ class LivenessTest {
         }
 
         @Override
-        public Optional<Refusal> refuse(ReadableState state, BlockTime time, Evidence evidence) {
-            return log.refuse(state, time, evidence);
+        public Optional<Rejection> checkEvidence(ReadableState state, BlockTime time, Evidence evidence) {
+            return log.checkEvidence(state, time, evidence);
         }
     }
 

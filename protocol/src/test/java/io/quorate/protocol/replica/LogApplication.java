@@ -13,6 +13,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -57,15 +58,15 @@ class LogApplication implements Application {
     @Override
     public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
         if (transactions.stream().filter(this::isAccusation).count() > MAX_ACCUSATIONS) {
-            return new Outcome.Invalid(new Refusal("TOO_MANY_ACCUSATIONS", "too many in the block"));
+            return new Outcome.Invalid(new Rejection("TOO_MANY_ACCUSATIONS", "too many in the block"));
         }
         Hash root = Hash.of(parent.get(ROOT).orElseThrow());
         TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
         List<TransactionResult> results = new ArrayList<>();
         for (Transaction transaction : transactions) {
-            Optional<Refusal> refusal = refuse(parent, context.time(), transaction);
-            if (refusal.isPresent() || changes.containsKey(seen(transaction.id()))) {
-                return new Outcome.Invalid(refusal.orElse(new Refusal("ALREADY_KNOWN", "twice in the block")));
+            Optional<Rejection> rejection = checkInclusion(parent, context.time(), transaction);
+            if (rejection.isPresent() || changes.containsKey(seen(transaction.id()))) {
+                return new Outcome.Invalid(rejection.orElse(new Rejection("ALREADY_KNOWN", "twice in the block")));
             }
             changes.put(seen(transaction.id()), Optional.of(new byte[] {1}));
             for (byte[] operation : transaction.operations()) {
@@ -98,23 +99,23 @@ class LogApplication implements Application {
     }
 
     @Override
-    public Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction) {
+    public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
         if (parent.get(seen(transaction.id())).isPresent()) {
-            return Optional.of(new Refusal("ALREADY_KNOWN", "it was executed"));
+            return Optional.of(new Rejection("ALREADY_KNOWN", "it was executed"));
         }
         return time.isAfter(transaction.expiry())
-                ? Optional.of(new Refusal("EXPIRED", "it has expired"))
+                ? Optional.of(new Rejection("EXPIRED", "it has expired"))
                 : Optional.empty();
     }
 
     @Override
-    public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
+    public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
         if (isAccusation(transaction)) {
             byte[] operation = transaction.operations().get(0);
-            return refuse(last, time, StoredForms.evidence(Arrays.copyOfRange(operation, 1, operation.length)));
+            return checkEvidence(last, time, StoredForms.evidence(Arrays.copyOfRange(operation, 1, operation.length)));
         }
         return Arrays.equals(transaction.operations().get(0), SECRET) && time.equals(BlockTime.EPOCH)
-                ? Optional.of(new Refusal("TOO_EARLY", "nothing is final yet"))
+                ? Optional.of(new Rejection("TOO_EARLY", "nothing is final yet"))
                 : Optional.empty();
     }
 
@@ -134,8 +135,8 @@ class LogApplication implements Application {
     }
 
     @Override
-    public Optional<Refusal> refuse(ReadableState state, BlockTime time, Evidence evidence) {
-        return state.get(punished(evidence)).map(mark -> new Refusal("RECORDED", "it was punished"));
+    public Optional<Rejection> checkEvidence(ReadableState state, BlockTime time, Evidence evidence) {
+        return state.get(punished(evidence)).map(mark -> new Rejection("RECORDED", "it was punished"));
     }
 
     static StateKey punished(Evidence evidence) {

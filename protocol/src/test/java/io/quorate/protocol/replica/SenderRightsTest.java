@@ -9,7 +9,6 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.mempool.TransactionFilter;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
@@ -18,6 +17,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.List;
@@ -45,25 +45,25 @@ class SenderRightsTest {
 
     private final class MembersOnly extends LogApplication {
         @Override
-        public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
+        public Optional<Rejection> checkSender(ReadableState state, Transaction transaction) {
             return members.containsKey(transaction.sender())
                     ? Optional.empty()
-                    : Optional.of(new Refusal("UNKNOWN_SENDER", "no member's key"));
+                    : Optional.of(new Rejection("UNKNOWN_SENDER", "no member's key"));
         }
 
         @Override
-        public Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction) {
-            return refuseSender(parent, transaction)
-                    .or(() -> refuseOverBudget(parent, time, transaction))
-                    .or(() -> super.refuse(parent, time, transaction));
+        public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
+            return checkSender(parent, transaction)
+                    .or(() -> checkBudget(parent, time, transaction))
+                    .or(() -> super.checkInclusion(parent, time, transaction));
         }
 
         @Override
-        public Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
+        public Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
             return Optional.ofNullable(members.get(transaction.sender()))
                     .map(usedUp::get)
                     .filter(until -> until.isAfter(time))
-                    .map(until -> new Refusal("BUDGET_EXHAUSTED", "used up"));
+                    .map(until -> new Rejection("BUDGET_EXHAUSTED", "used up"));
         }
 
         @Override
@@ -184,9 +184,9 @@ class SenderRightsTest {
                 .orElseThrow();
         Transaction accusation = chain.transaction(ACME, salt++, solo.application.accusation(evidence));
 
-        assertThat(filter.refuse(signedBy(ACME), BlockTime.EPOCH).map(Refusal::code))
+        assertThat(filter.checkInclusion(signedBy(ACME), BlockTime.EPOCH).map(Rejection::code))
                 .contains("DISK_FULL");
-        assertThat(filter.refuse(accusation, BlockTime.EPOCH)).isEmpty();
+        assertThat(filter.checkInclusion(accusation, BlockTime.EPOCH)).isEmpty();
     }
 
     @Test

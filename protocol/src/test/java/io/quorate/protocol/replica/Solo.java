@@ -29,6 +29,7 @@ import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
@@ -67,7 +68,7 @@ final class Solo implements Network {
     /** The delay with which each timer was last armed. */
     final Map<Timer, Duration> delays = new LinkedHashMap<>();
 
-    final List<Application.Refusal> refusedTransactions = new ArrayList<>();
+    final List<Rejection> refusedTransactions = new ArrayList<>();
     final List<PeerFault> faults = new ArrayList<>();
     final List<String> trace = new ArrayList<>();
     /** The validators whose votes arrived after their quorum was complete. */
@@ -415,7 +416,7 @@ final class Solo implements Network {
             }
 
             @Override
-            public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
+            public void invalid(Round round, ValidatorIndex leader, Block block, Rejection rejection) {
                 record("invalid " + name(block.id()));
             }
 
@@ -439,8 +440,8 @@ final class Solo implements Network {
             }
 
             @Override
-            public void submitted(TransactionId id, Optional<Application.Refusal> refusal) {
-                refusal.ifPresent(refusedTransactions::add);
+            public void submitted(TransactionId id, Optional<Rejection> rejection) {
+                rejection.ifPresent(refusedTransactions::add);
             }
 
             @Override
@@ -449,7 +450,7 @@ final class Solo implements Network {
             }
 
             @Override
-            public void refused(Subject subject, String reason) {
+            public void refused(Subject subject, Rejection rejection) {
                 refusals++;
                 record("refused " + text(subject));
             }

@@ -85,7 +85,7 @@ class SurplusVotesTest {
         assertThat(solo.ingress(forged(notarize)))
                 .as("only the first reaches the replica")
                 .singleElement()
-                .isInstanceOf(Input.Rejected.class);
+                .isInstanceOf(Input.InvalidMessage.class);
         assertThat(solo.votes(notarize, last).round()).isEqualTo(Solo.round(2));
     }
 }

@@ -10,6 +10,8 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -25,13 +27,13 @@ class TransactionFilterTest {
     private Optional<String> unsupported = Optional.empty();
     private final Application application = new LogApplication() {
         @Override
-        public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction candidate) {
-            return Optional.of(new Refusal("WITHHELD", "at " + time.millis()));
+        public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction candidate) {
+            return Optional.of(new Rejection("WITHHELD", "at " + time.millis()));
         }
 
         @Override
-        public Optional<String> unsupported(ReadableState state) {
-            return unsupported;
+        public Optional<Rejection> unsupported(ReadableState state) {
+            return unsupported.map(reason -> new Rejection(RejectionCode.UPGRADE_REQUIRED, reason));
         }
     };
     private final TransactionFilter filter = new TransactionFilter(application, store);
@@ -40,9 +42,8 @@ class TransactionFilterTest {
     void aTransactionIsWithheldByTheTimeOfTheLastFinalBlock() {
         store.commit(GenesisBlock.of(chain.genesis, application));
 
-        assertThat(filter.withhold(transaction))
-                .contains(new Application.Refusal(
-                        "WITHHELD", "at " + chain.genesis.time().millis()));
+        assertThat(filter.checkAdmission(transaction))
+                .contains(new Rejection("WITHHELD", "at " + chain.genesis.time().millis()));
     }
 
     @Test
@@ -50,8 +51,8 @@ class TransactionFilterTest {
         store.commit(GenesisBlock.of(chain.genesis, application));
         unsupported = Optional.of("install the upgrade");
 
-        assertThat(filter.withhold(transaction))
-                .contains(new Application.Refusal("UPGRADE_REQUIRED", "install the upgrade"));
+        assertThat(filter.checkAdmission(transaction))
+                .contains(new Rejection("UPGRADE_REQUIRED", "install the upgrade"));
     }
 
     @Test

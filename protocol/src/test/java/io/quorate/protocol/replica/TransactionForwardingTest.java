@@ -17,6 +17,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import java.lang.reflect.Proxy;
@@ -465,7 +466,7 @@ class TransactionForwardingTest {
     @Test
     void aTransactionWhoseCheckThrowsIsRefused() {
         Solo solo = new Solo(chain, leader);
-        solo.application = failingAt("refuse");
+        solo.application = failingAt("checkInclusion");
         solo.start();
 
         solo.step(new Input.Submitted(vouchedFor(transaction(solo, 1, POISON))));
@@ -512,9 +513,9 @@ class TransactionForwardingTest {
                 TransactionForwardingTest.class.getClassLoader(),
                 new Class<?>[] {Application.class},
                 (proxy, method, arguments) -> {
-                    boolean counts = method.getName().equals("refuse") && arguments[2] instanceof Transaction;
+                    boolean counts = method.getName().equals("checkInclusion") && arguments[2] instanceof Transaction;
                     return counts && checks.getAndIncrement() > 0
-                            ? Optional.of(new Application.Refusal("LATER", "not yet"))
+                            ? Optional.of(new Rejection("LATER", "not yet"))
                             : method.invoke(application, arguments);
                 });
     }

@@ -29,7 +29,7 @@ class SafetyRulesTest {
             for (Subject second : ALL) {
                 SafetyRules history = new SafetyRules();
                 history.record(vote(first));
-                assertThat(history.refuse(second).isPresent())
+                assertThat(history.check(second).isPresent())
                         .as("%s after %s", second, first)
                         .isEqualTo(isRefusedAfter(first, second));
             }
@@ -44,7 +44,7 @@ class SafetyRulesTest {
             List<Subject> signed = new ArrayList<>();
             for (int i = 0; i < 12; i++) {
                 Subject next = ALL.get(random.nextInt(ALL.size()));
-                if (history.refuse(next).isEmpty()) {
+                if (history.check(next).isEmpty()) {
                     history.record(vote(next));
                     signed.add(next);
                 }
@@ -76,10 +76,10 @@ class SafetyRulesTest {
         SafetyRules history = new SafetyRules();
         history.raiseFloor(Round.of(2, 3));
 
-        assertThat(history.refuse(Subject.nullify(Round.of(2, 3)))).isPresent();
-        assertThat(history.refuse(Subject.nullify(Round.of(1, 9)))).isPresent();
-        assertThat(history.refuse(Subject.nullify(Round.of(2, 4)))).isEmpty();
-        assertThat(history.refuse(Subject.nullify(Round.of(3, 1)))).isEmpty();
+        assertThat(history.check(Subject.nullify(Round.of(2, 3)))).isPresent();
+        assertThat(history.check(Subject.nullify(Round.of(1, 9)))).isPresent();
+        assertThat(history.check(Subject.nullify(Round.of(2, 4)))).isEmpty();
+        assertThat(history.check(Subject.nullify(Round.of(3, 1)))).isEmpty();
     }
 
     @Test

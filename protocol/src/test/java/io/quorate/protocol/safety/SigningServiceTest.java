@@ -77,7 +77,7 @@ class SigningServiceTest {
     }
 
     private String outcome(SigningService.Client client, SignerCall call) {
-        return service.reply(client, call) instanceof SignerReply.Refused refused
+        return service.reply(client, call) instanceof SignerReply.NotSigned refused
                 ? refused.cause().name()
                 : "OK";
     }

@@ -7,12 +7,11 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.ingress.Verdict;
-import io.quorate.protocol.mempool.Admission;
-import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -48,7 +47,9 @@ final class Clients {
     private static final long RETRY_MICROS = 100_000;
 
     private static final List<String> TEMPORARY_REFUSALS = List.of(
-            Admission.Refused.MEMPOOL_FULL, Admission.Refused.SENDER_SHARE, RefusalCode.BUDGET_EXHAUSTED.name());
+            RejectionCode.MEMPOOL_FULL.name(),
+            RejectionCode.SENDER_SHARE.name(),
+            RejectionCode.BUDGET_EXHAUSTED.name());
 
     private static final long LIFETIME_MILLIS = 600_000;
 
@@ -309,12 +310,12 @@ final class Clients {
                 .ifPresent(marker -> retry(marker, node));
     }
 
-    void answered(SimulatedNode node, TransactionId transaction, Optional<Application.Refusal> refusal) {
-        if (refusal.isPresent()) {
-            moduleClients.refused(transaction, refusal.get());
+    void answered(SimulatedNode node, TransactionId transaction, Optional<Rejection> rejection) {
+        if (rejection.isPresent()) {
+            moduleClients.refused(transaction, rejection.get());
             storeClients.forEach(client -> client.refused(node, transaction));
             if (markers.containsKey(transaction)
-                    && TEMPORARY_REFUSALS.contains(refusal.get().code())) {
+                    && TEMPORARY_REFUSALS.contains(rejection.get().code())) {
                 retry(markers.get(transaction), node);
             }
         }

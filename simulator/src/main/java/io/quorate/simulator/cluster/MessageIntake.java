@@ -6,10 +6,10 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.ResponseFilter;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.TransactionFilter;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Vote;
 import java.util.List;
@@ -68,10 +68,11 @@ final class MessageIntake {
         }
         Transaction transaction = verified.value();
         TransactionFilter filter = filter();
-        Optional<Refusal> refusal =
-                filter.refuse(transaction, node.clock().at(world.queue().now())).or(() -> filter.withhold(transaction));
-        if (refusal.isPresent()) {
-            world.clients().answered(node, transaction.id(), refusal);
+        Optional<Rejection> rejection = filter.checkInclusion(
+                        transaction, node.clock().at(world.queue().now()))
+                .or(() -> filter.checkAdmission(transaction));
+        if (rejection.isPresent()) {
+            world.clients().answered(node, transaction.id(), rejection);
         } else {
             node.step(new Input.Submitted(List.of(verified)));
         }

@@ -3,9 +3,9 @@ package io.quorate.simulator.cluster;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -77,9 +77,9 @@ final class ModuleClients implements ModuleWorkload.Step {
         world.clients().submit(transaction, world.clients().randomNode());
     }
 
-    void refused(TransactionId transaction, Refusal refusal) {
+    void refused(TransactionId transaction, Rejection rejection) {
         if (pending.remove(transaction)) {
-            setup.outcomes().accept(refusal.code());
+            setup.outcomes().accept(rejection.code());
         }
     }
 

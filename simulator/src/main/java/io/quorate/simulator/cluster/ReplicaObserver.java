@@ -11,6 +11,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
@@ -118,18 +119,19 @@ final class ReplicaObserver implements Observer {
     }
 
     @Override
-    public void refused(Subject subject, String reason) {
+    public void refused(Subject subject, Rejection rejection) {
         if (!node.isBarredByImport(subject.round())) {
-            world.checker().refused(node.validator(), subject, reason);
+            world.checker().refused(node.validator(), subject, rejection.message());
         }
     }
 
     @Override
-    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
+    public void invalid(Round round, ValidatorIndex leader, Block block, Rejection rejection) {
         if (node.isHonest()) {
-            world.checker().invalid(node.validator(), round, block, reason);
+            world.checker().invalid(node.validator(), round, block, rejection.message());
         }
-        world.report(observer -> observer.invalid(world.queue().now(), node.number(), round, block, reason));
+        world.report(
+                observer -> observer.invalid(world.queue().now(), node.number(), round, block, rejection.message()));
     }
 
     @Override
@@ -199,7 +201,7 @@ final class ReplicaObserver implements Observer {
     }
 
     @Override
-    public void submitted(TransactionId transaction, Optional<Application.Refusal> refusal) {
-        world.clients().answered(node, transaction, refusal);
+    public void submitted(TransactionId transaction, Optional<Rejection> rejection) {
+        world.clients().answered(node, transaction, rejection);
     }
 }

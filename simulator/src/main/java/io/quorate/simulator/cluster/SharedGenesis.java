@@ -8,6 +8,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public class SharedGenesis implements Application {
     Application withholdingNothing() {
         return new SharedGenesis(application, genesis) {
             @Override
-            public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
+            public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
                 return Optional.empty();
             }
         };
@@ -53,23 +54,23 @@ public class SharedGenesis implements Application {
     }
 
     @Override
-    public Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction) {
-        return application.refuse(parent, time, transaction);
+    public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
+        return application.checkInclusion(parent, time, transaction);
     }
 
     @Override
-    public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
-        return application.withhold(last, time, transaction);
+    public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
+        return application.checkAdmission(last, time, transaction);
     }
 
     @Override
-    public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
-        return application.refuseSender(state, transaction);
+    public Optional<Rejection> checkSender(ReadableState state, Transaction transaction) {
+        return application.checkSender(state, transaction);
     }
 
     @Override
-    public Optional<Refusal> refuseOverBudget(ReadableState state, BlockTime time, Transaction transaction) {
-        return application.refuseOverBudget(state, time, transaction);
+    public Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
+        return application.checkBudget(state, time, transaction);
     }
 
     @Override
@@ -93,7 +94,7 @@ public class SharedGenesis implements Application {
     }
 
     @Override
-    public Optional<String> unsupported(ReadableState state) {
+    public Optional<Rejection> unsupported(ReadableState state) {
         return application.unsupported(state);
     }
 
@@ -108,7 +109,7 @@ public class SharedGenesis implements Application {
     }
 
     @Override
-    public Optional<Refusal> refuse(ReadableState state, BlockTime time, Evidence evidence) {
-        return application.refuse(state, time, evidence);
+    public Optional<Rejection> checkEvidence(ReadableState state, BlockTime time, Evidence evidence) {
+        return application.checkEvidence(state, time, evidence);
     }
 }

@@ -101,7 +101,12 @@ class GovernanceTest {
 
         for (int node = 0; node < 4; node++) {
             assertThat(cluster.height(node)).isEqualTo(last);
-            assertThat(cluster.replica(node).snapshot().rules().unsupported().orElseThrow())
+            assertThat(cluster.replica(node)
+                            .snapshot()
+                            .rules()
+                            .unsupported()
+                            .orElseThrow()
+                            .message())
                     .contains("upgrade next needs protocol version 2", "install");
             assertThat(cluster.votes(node))
                     .allMatch(vote -> vote.round().epoch().isBefore(upgraded));

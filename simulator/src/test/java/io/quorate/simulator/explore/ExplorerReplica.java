@@ -22,6 +22,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
@@ -285,16 +286,16 @@ final class ExplorerReplica implements Network, Observer {
     }
 
     @Override
-    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
+    public void invalid(Round round, ValidatorIndex leader, Block block, Rejection rejection) {
         // The leaders of later epochs depend on the block that starts them.
         if (honest && round.epoch().number() == 1) {
-            checker.invalid(validator, explorerChain.leader(round.view().number()), round, block, reason);
+            checker.invalid(validator, explorerChain.leader(round.view().number()), round, block, rejection.message());
         }
     }
 
     @Override
-    public void refused(Subject subject, String reason) {
-        checker.refused(validator, subject, reason);
+    public void refused(Subject subject, Rejection rejection) {
+        checker.refused(validator, subject, rejection.message());
     }
 
     @Override

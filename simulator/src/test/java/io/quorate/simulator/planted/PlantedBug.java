@@ -49,15 +49,15 @@ public enum PlantedBug {
             leaveOut("protocol.consensus.ProposalAssembler", "adopt", "protocol.consensus.ViewState", "hasProposal"),
             replace("protocol.consensus.ProposalAssembler", "adopt", "java.util.List", "size", "one"),
             replace("protocol.consensus.ProposalAssembler", "adopt", "java.util.List", "get", "last"),
-            advise("protocol.safety.SafetyRules", "refuse", PlantedAdvice.Nothing.class)),
+            advise("protocol.safety.SafetyRules", "check", PlantedAdvice.Nothing.class)),
     NOTARIZES_AFTER_NULLIFY(
             "a view that it nullified is notarized",
             leaveOut("protocol.consensus.Voter", "mayNotarize", "protocol.consensus.ViewState", "sent"),
-            advise("protocol.safety.SafetyRules", "refuse", PlantedAdvice.Nothing.class)),
+            advise("protocol.safety.SafetyRules", "check", PlantedAdvice.Nothing.class)),
     FINALIZES_AFTER_NULLIFY(
             "a view that it nullified is finalized",
             leaveOut("protocol.consensus.Voter", "mayFinalize", "protocol.consensus.ViewState", "sent"),
-            advise("protocol.safety.SafetyRules", "refuse", PlantedAdvice.Nothing.class)),
+            advise("protocol.safety.SafetyRules", "check", PlantedAdvice.Nothing.class)),
     NULLIFY_CHECKED_ONLY_BY_SAFETY_RULES(
             "only the voting history is asked whether a view was nullified",
             leaveOut("protocol.consensus.Voter", "mayFinalize", "protocol.consensus.ViewState", "sent")),
@@ -115,7 +115,7 @@ public enum PlantedBug {
             replace("protocol.sync.Retention", "step", "protocol.sync.Retention$Demand", "diskLow", "yesOfItself")),
     EXECUTES_AGAIN(
             "a transaction that is known is executed again",
-            leaveOut("chain.Chain", "refuse", "chain.window.TransactionWindow", "contains")),
+            leaveOut("chain.Chain", "checkReplay", "chain.window.TransactionWindow", "contains")),
     BODY_UNCHECKED(
             "a body is not compared with its header",
             replace("protocol.ingress.Verifier", "block", "protocol.types.Block", "bodyMatchesHeader", "yesOfItself")),

@@ -10,11 +10,11 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.e2e.fuzz.FuzzTarget;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
-import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerFault;
 import java.time.Duration;
@@ -41,7 +41,7 @@ public final class PeersTarget implements FuzzTarget {
     public List<byte[]> seeds() {
         List<byte[]> seeds = new ArrayList<>(List.of(
                 Hello.of(peer, 1, 30333, "quorate", "bob").encode(),
-                Refusal.banned(Duration.ofMinutes(1), Optional.of(PeerFault.values()[0]))
+                ConnectionRefusal.banned(Duration.ofMinutes(1), Optional.of(PeerFault.values()[0]))
                         .encode(),
                 PeersMessage.of(List.of(signed)).encode(),
                 PeersMessage.lookupOf(Hash.ZERO).encode()));
@@ -51,9 +51,9 @@ public final class PeersTarget implements FuzzTarget {
 
     @Override
     public boolean accepts(byte[] input) {
-        Refusal refusal = Refusal.decode(input);
+        ConnectionRefusal refusal = ConnectionRefusal.decode(input);
         requirePrintable(refusal.reason());
-        return (refusal.cause() != Refusal.Cause.OTHER) | isHello(input) | isPeers(input) | isAddress(input);
+        return (refusal.cause() != ConnectionRefusal.Cause.OTHER) | isHello(input) | isPeers(input) | isAddress(input);
     }
 
     private boolean isHello(byte[] input) {

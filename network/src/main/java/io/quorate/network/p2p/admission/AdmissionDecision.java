@@ -1,6 +1,6 @@
 package io.quorate.network.p2p.admission;
 
-import io.quorate.network.p2p.identity.Refusal;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.types.Message;
 
@@ -72,7 +72,7 @@ public sealed interface AdmissionDecision {
     }
 
     /** The peer may not be connected. This is no fault: one of the two nodes may be behind. */
-    record Refused(Refusal.Cause cause) implements AdmissionDecision {
+    record Denied(ConnectionRefusal.Cause cause) implements AdmissionDecision {
         @Override
         public boolean sends(Message message) {
             return false;

@@ -1,7 +1,7 @@
 package io.quorate.network.p2p.admission;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.network.p2p.identity.Refusal;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,7 +41,7 @@ public record AdmissionPolicy(Mode mode, Roster roster, boolean fresh) {
         // A revoked key may be stolen, so it is no longer the node that the operator meant.
         if (roster.revoked().contains(nodeKey)) {
             return isClosed()
-                    ? new AdmissionDecision.Refused(Refusal.Cause.KEY_REVOKED)
+                    ? new AdmissionDecision.Denied(ConnectionRefusal.Cause.KEY_REVOKED)
                     : new AdmissionDecision.Admitted(Principal.PUBLIC);
         }
         if (named) {
@@ -50,7 +50,9 @@ public record AdmissionPolicy(Mode mode, Roster roster, boolean fresh) {
         if (!isClosed()) {
             return new AdmissionDecision.Admitted(Principal.PUBLIC);
         }
-        return fresh ? new AdmissionDecision.Refused(Refusal.Cause.NOT_A_MEMBER) : new AdmissionDecision.Provisional();
+        return fresh
+                ? new AdmissionDecision.Denied(ConnectionRefusal.Cause.NOT_A_MEMBER)
+                : new AdmissionDecision.Provisional();
     }
 
     public boolean isClosed() {

@@ -5,8 +5,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.quorate.network.p2p.discovery.PeersMessage;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
-import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.protocol.codec.MessageKind;
 import java.util.List;
 
@@ -104,7 +104,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
         return switch (kind) {
             case HELLO -> Hello.MAX_BYTES;
             case ACCEPT, PING -> 0;
-            case REFUSE -> Refusal.MAX_BYTES;
+            case REFUSE -> ConnectionRefusal.MAX_BYTES;
             case PEERS -> PeersMessage.MAX_BYTES;
             case BEGIN -> 1 + Integer.BYTES + Frame.CHUNK_BYTES;
             case MORE -> 1 + Frame.CHUNK_BYTES;

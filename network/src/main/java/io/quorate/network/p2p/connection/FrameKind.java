@@ -1,7 +1,7 @@
 package io.quorate.network.p2p.connection;
 
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
-import io.quorate.network.p2p.identity.Refusal;
 import java.util.List;
 
 /** Kind of a frame, encoded in the byte after the length. */
@@ -10,7 +10,7 @@ public enum FrameKind {
     HELLO(1),
     /** Accepts the peer's hello; empty. */
     ACCEPT(2),
-    /** Refuses the peer, with a {@link Refusal}; the last frame of its sender. */
+    /** Refuses the peer, with a {@link ConnectionRefusal}; the last frame of its sender. */
     REFUSE(3),
     /** Keep-alive; empty. */
     PING(4),

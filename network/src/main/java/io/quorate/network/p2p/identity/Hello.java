@@ -96,15 +96,15 @@ public record Hello(
     }
 
     /** Why this node must refuse the sender of this hello; empty if it need not. */
-    public Optional<Refusal> refusal(Identity own, PeerId peer) {
+    public Optional<ConnectionRefusal> refusal(Identity own, PeerId peer) {
         if (!chain.equals(own.chain())) {
-            return Optional.of(Refusal.of(
-                    Refusal.Cause.CHAIN,
+            return Optional.of(ConnectionRefusal.of(
+                    ConnectionRefusal.Cause.CHAIN,
                     "The peer has genesis " + chain.shortHex() + ", this node genesis "
                             + own.chain().shortHex() + ": compare the genesis files; a restarted chain has a new one"));
         }
         if (validator.isPresent() && !validator.get().verifies(peer, chain, own.scheme())) {
-            return Optional.of(Refusal.of(Refusal.Cause.INVALID_PROOF));
+            return Optional.of(ConnectionRefusal.of(ConnectionRefusal.Cause.INVALID_PROOF));
         }
         return Optional.empty();
     }
@@ -122,12 +122,12 @@ public record Hello(
     }
 
     /** The refusal for an encoded hello that does not begin with this protocol version; empty if it does. */
-    public static Optional<Refusal> versionRefusal(byte[] bytes) {
+    public static Optional<ConnectionRefusal> versionRefusal(byte[] bytes) {
         long version = version(bytes);
         return version == VERSION
                 ? Optional.empty()
-                : Optional.of(Refusal.of(
-                        Refusal.Cause.VERSION,
+                : Optional.of(ConnectionRefusal.of(
+                        ConnectionRefusal.Cause.VERSION,
                         "The peer uses " + (version == 0 ? "an unknown handshake format" : "version " + version)
                                 + ", this node version " + VERSION + ": run the same release of quorate on both"));
     }

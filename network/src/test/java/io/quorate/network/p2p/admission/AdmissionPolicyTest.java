@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.TestPeer;
 import io.quorate.network.p2p.admission.AdmissionPolicy.Mode;
-import io.quorate.network.p2p.identity.Refusal;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import java.util.List;
@@ -50,7 +50,7 @@ class AdmissionPolicyTest {
 
     @Test
     void anUnknownNodeIsRefusedWhateverKeyItProves() {
-        AdmissionDecision refused = new AdmissionDecision.Refused(Refusal.Cause.NOT_A_MEMBER);
+        AdmissionDecision refused = new AdmissionDecision.Denied(ConnectionRefusal.Cause.NOT_A_MEMBER);
         assertThat(closed.decide(UNKNOWN, NONE, false)).isEqualTo(refused);
         assertThat(closed.decide(UNKNOWN, Optional.of(ACME_NODE), false)).isEqualTo(refused);
         assertThat(closed.decide(BOLT_VALIDATOR, NONE, false)).isEqualTo(refused);
@@ -66,7 +66,7 @@ class AdmissionPolicyTest {
     @ValueSource(booleans = {true, false})
     void aRevokedKeyIsRefusedEvenAsABootnode(boolean fresh) {
         assertThat(new AdmissionPolicy(Mode.CLOSED, ROSTER, fresh).decide(REVOKED, NONE, true))
-                .isEqualTo(new AdmissionDecision.Refused(Refusal.Cause.KEY_REVOKED));
+                .isEqualTo(new AdmissionDecision.Denied(ConnectionRefusal.Cause.KEY_REVOKED));
     }
 
     @ParameterizedTest

@@ -7,10 +7,10 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.network.p2p.TestPeer;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
-import io.quorate.network.p2p.identity.Refusal;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerFault;
@@ -73,18 +73,21 @@ class PeerEncodingTest {
 
     @Test
     void aRefusalCarriesCodesAndNoText() {
-        assertThat(Refusal.decode(HEX.parseHex("0804" + "103c" + "1804")).reason())
+        assertThat(ConnectionRefusal.decode(HEX.parseHex("0804" + "103c" + "1804"))
+                        .reason())
                 .isEqualTo("banned for 60 s: INVALID_BLOCK");
-        for (Refusal.Cause cause : Refusal.Cause.values()) {
-            assertThat(Refusal.decode(Refusal.of(cause, "local detail").encode()))
-                    .isEqualTo(Refusal.of(cause));
+        for (ConnectionRefusal.Cause cause : ConnectionRefusal.Cause.values()) {
+            assertThat(ConnectionRefusal.decode(
+                            ConnectionRefusal.of(cause, "local detail").encode()))
+                    .isEqualTo(ConnectionRefusal.of(cause));
         }
         for (PeerFault fault : PeerFault.values()) {
-            Refusal ban = Refusal.banned(Duration.ofDays(30), Optional.of(fault));
-            assertThat(Refusal.decode(ban.encode())).isEqualTo(ban);
+            ConnectionRefusal ban = ConnectionRefusal.banned(Duration.ofDays(30), Optional.of(fault));
+            assertThat(ConnectionRefusal.decode(ban.encode())).isEqualTo(ban);
         }
         for (String unknown : List.of("087f", "06" + Bytes.ofText("delete your journal"))) {
-            assertThat(Refusal.decode(HEX.parseHex(unknown))).isEqualTo(Refusal.of(Refusal.Cause.OTHER));
+            assertThat(ConnectionRefusal.decode(HEX.parseHex(unknown)))
+                    .isEqualTo(ConnectionRefusal.of(ConnectionRefusal.Cause.OTHER));
         }
     }
 

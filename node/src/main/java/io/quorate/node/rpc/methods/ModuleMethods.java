@@ -27,6 +27,7 @@ import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -86,9 +87,9 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
         ByteString request = Arguments.valid("query", () -> Encoding.embed(ProtoJson.parse(schema.query(), query)));
         return reads.read(options, call.caller(), (state, asOf) -> {
             Chain.Answer answer = chain.query(state, asOf.height(), asOf.timeMillis(), module, request);
-            if (answer instanceof Chain.Answer.Refused refused) {
-                String code = refused.refusal().code();
-                throw RpcError.of(errorFor(code), refused.refusal().message())
+            if (answer instanceof Chain.Answer.Rejected refused) {
+                String code = refused.rejection().code();
+                throw RpcError.of(errorFor(code), refused.rejection().message())
                         .with("code", code)
                         .asException();
             }
@@ -107,7 +108,7 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
             return ErrorCode.INTERNAL_ERROR;
         }
         return List.of(
-                                Chain.MALFORMED_QUERY,
+                                RejectionCode.MALFORMED_QUERY.name(),
                                 ChainFailures.UNKNOWN_MODULE.code(),
                                 ChainFailures.WORK_LIMIT_EXCEEDED.code())
                         .contains(code)

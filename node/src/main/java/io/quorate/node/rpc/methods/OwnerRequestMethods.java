@@ -22,11 +22,11 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Rejection;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -109,10 +109,10 @@ final class OwnerRequestMethods {
         BlockTime nextBlock = BlockTime.max(
                 new BlockTime(Math.max(0, clock.millis())),
                 node.consensus().head().time());
-        Optional<Refusal> refusal = node.chain().refuseOwnerRequest(state, nextBlock, signed);
-        if (refusal.isPresent()) {
-            throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, refusal.get().message())
-                    .with("code", refusal.get().code())
+        Optional<Rejection> rejection = node.chain().checkOwnerRequest(state, nextBlock, signed);
+        if (rejection.isPresent()) {
+            throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, rejection.get().message())
+                    .with("code", rejection.get().code())
                     .asException();
         }
         if (request.getExpiry() < nextBlock.plus(MIN_LIFETIME).millis()) {

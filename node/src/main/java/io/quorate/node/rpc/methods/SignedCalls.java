@@ -1,7 +1,6 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.chain.Chain;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.JsonRpc;
@@ -9,10 +8,9 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -34,8 +32,10 @@ public final class SignedCalls {
     public static final String OPEN_CIRCUIT = "circuit breaker open: recent calls were not finalized. Retry in 30 s";
 
     /** Refusals caused by the client. All others count as failures of the node. */
-    private static final Set<String> CLIENT_FAULTS =
-            Set.of(Chain.ALREADY_KNOWN, Admission.Refused.SENDER_SHARE, RefusalCode.BUDGET_EXHAUSTED.name());
+    private static final Set<String> CLIENT_FAULTS = Set.of(
+            RejectionCode.ALREADY_KNOWN.name(),
+            RejectionCode.SENDER_SHARE.name(),
+            RejectionCode.BUDGET_EXHAUSTED.name());
 
     private final NodeService node;
     private final TransactionSubmitter submitter;
@@ -181,15 +181,15 @@ public final class SignedCalls {
         if (completion.isCompletedExceptionally()) {
             return true;
         }
-        return completion.join() instanceof Completion.Refused refused
-                ? !CLIENT_FAULTS.contains(refused.refusal().code())
+        return completion.join() instanceof Completion.Rejected refused
+                ? !CLIENT_FAULTS.contains(refused.rejection().code())
                 : !(completion.join() instanceof Completion.Final);
     }
 
     private Outcome outcome(Transaction transaction, Completion completion) {
         TransactionId id = transaction.id();
-        if (completion instanceof Completion.Refused refused) {
-            return new Failed(TransactionMethods.refused(refused.refusal(), id));
+        if (completion instanceof Completion.Rejected refused) {
+            return new Failed(TransactionMethods.refused(refused.rejection(), id));
         }
         if (completion instanceof Completion.TimedOut) {
             lookup.remember(id, transaction.expiry());

@@ -14,10 +14,10 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -155,8 +155,8 @@ public final class StateReads {
                 Completion completion = written.join();
                 if (completion instanceof Completion.Final) {
                     takeSnapshot();
-                } else if (completion instanceof Completion.Refused refused) {
-                    fail(barrierRefused(refused.refusal()));
+                } else if (completion instanceof Completion.Rejected refused) {
+                    fail(barrierRefused(refused.rejection()));
                 } else {
                     fail(completion instanceof Completion.TimedOut ? timedOut : overloaded());
                 }
@@ -260,15 +260,16 @@ public final class StateReads {
                         + "; try another node, or read with consistency \"stale\"");
     }
 
-    private static RpcError barrierRefused(Refusal refusal) {
-        if (NO_MEMBER_KEY.contains(refusal.code())) {
+    private static RpcError barrierRefused(Rejection rejection) {
+        if (NO_MEMBER_KEY.contains(rejection.code())) {
             return RpcError.of(
                     ErrorCode.STALE,
                     "this node serves no linearizable reads, as its node key is not an active key of a member ("
-                            + refusal.code() + "): use a member's node, or add the key with quorate member add-key");
+                            + rejection.code() + "): use a member's node, or add the key with quorate member add-key");
         }
         return TransactionMethods.withRetry(
-                refusal, stale("the empty transaction of the linearizable read was refused (" + refusal.code() + ")"));
+                rejection,
+                stale("the empty transaction of the linearizable read was refused (" + rejection.code() + ")"));
     }
 
     static RpcError stale(String reason) {

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +12,11 @@ import java.util.concurrent.Executor;
 /** Collects transactions and submits them together, so that they get into one block if they fit. Not thread-safe. */
 final class TransactionBatch {
     private final List<Transaction> transactions = new ArrayList<>();
-    private final List<CompletableFuture<Optional<Refusal>>> answers = new ArrayList<>();
+    private final List<CompletableFuture<Optional<Rejection>>> answers = new ArrayList<>();
 
     /** Completes with the reason if the transaction was refused. Fails only on internal errors. */
-    CompletableFuture<Optional<Refusal>> submit(Transaction transaction) {
-        CompletableFuture<Optional<Refusal>> answer = new CompletableFuture<>();
+    CompletableFuture<Optional<Rejection>> submit(Transaction transaction) {
+        CompletableFuture<Optional<Rejection>> answer = new CompletableFuture<>();
         transactions.add(transaction);
         answers.add(answer);
         return answer;
@@ -33,7 +33,7 @@ final class TransactionBatch {
             return;
         }
         try {
-            List<CompletableFuture<Optional<Refusal>>> submitted = node.submit(List.copyOf(transactions));
+            List<CompletableFuture<Optional<Rejection>>> submitted = node.submit(List.copyOf(transactions));
             var unused = CompletableFuture.allOf(submitted.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((all, fault) -> {
                         if (fault == null
@@ -49,13 +49,13 @@ final class TransactionBatch {
         }
     }
 
-    private void answer(List<CompletableFuture<Optional<Refusal>>> submitted) {
+    private void answer(List<CompletableFuture<Optional<Rejection>>> submitted) {
         for (int i = 0; i < submitted.size(); i++) {
-            CompletableFuture<Optional<Refusal>> answer = answers.get(i);
+            CompletableFuture<Optional<Rejection>> answer = answers.get(i);
             var unused = submitted
                     .get(i)
-                    .handle((refusal, fault) ->
-                            fault == null ? answer.complete(refusal) : answer.completeExceptionally(fault));
+                    .handle((rejection, fault) ->
+                            fault == null ? answer.complete(rejection) : answer.completeExceptionally(fault));
         }
     }
 }

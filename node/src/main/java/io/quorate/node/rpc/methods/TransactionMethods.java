@@ -7,7 +7,6 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.TransactionAnswers.ReceiptView;
 import io.quorate.api.rpc.TransactionAnswers.Report;
 import io.quorate.api.rpc.TransactionStatus;
-import io.quorate.chain.Chain;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
@@ -19,10 +18,11 @@ import io.quorate.node.rpc.methods.TransactionLookup.Finding;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.time.Duration;
@@ -40,7 +40,8 @@ final class TransactionMethods {
     private static final String EXPIRY = "the transaction's expiry; without it, the status may be UNKNOWN";
 
     /** The mempool also returns these codes for a transaction that has already executed. */
-    private static final Set<String> MAYBE_EXECUTED = Set.of(Chain.ALREADY_KNOWN, Chain.EXPIRED);
+    private static final Set<String> MAYBE_EXECUTED =
+            Set.of(RejectionCode.ALREADY_KNOWN.name(), RejectionCode.EXPIRED.name());
 
     private final NodeService node;
     private final TransactionSubmitter submitter;
@@ -109,12 +110,12 @@ final class TransactionMethods {
         if (completion instanceof Completion.Final done) {
             return answer(reportOf(id, done.transaction()));
         }
-        if (completion instanceof Completion.Refused refused
-                && !MAYBE_EXECUTED.contains(refused.refusal().code())) {
-            return CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refused.refusal(), id)));
+        if (completion instanceof Completion.Rejected refused
+                && !MAYBE_EXECUTED.contains(refused.rejection().code())) {
+            return CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refused.rejection(), id)));
         }
         lookup.remember(id, expiry);
-        return completion instanceof Completion.Refused
+        return completion instanceof Completion.Rejected
                         || node.consensus().head().time().isAfter(expiry)
                 ? reads.queue(ReadOptions.DEFAULT, caller, report(id, Optional.of(expiry)))
                 : answer(reportOf(id, TransactionLookup.pending(expiry), Optional.empty()));
@@ -175,7 +176,7 @@ final class TransactionMethods {
     }
 
     /** The error for a transaction that the mempool refused. */
-    static RpcError refused(Refusal why, TransactionId id) {
+    static RpcError refused(Rejection why, TransactionId id) {
         return withRetry(
                 why,
                 RpcError.of(ErrorCode.TRANSACTION_REFUSED, why.message())
@@ -184,7 +185,7 @@ final class TransactionMethods {
     }
 
     /** Adds to an error when the refusal that caused it ends, if that is known. */
-    static RpcError withRetry(Refusal why, RpcError error) {
+    static RpcError withRetry(Rejection why, RpcError error) {
         return why.retryAfter()
                 .map(wait -> error.with("retryAfterMillis", wait.toMillis()))
                 .orElse(error);

@@ -21,9 +21,9 @@ import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.core.TransactionPrice;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.security.SecureRandom;
@@ -78,7 +78,7 @@ final class TransactionSubmitter {
         /** The transaction is final; its result says whether it succeeded. */
         record Final(FinalTransaction transaction) implements Completion {}
         /** The mempool refused the transaction. */
-        record Refused(Refusal refusal) implements Completion {}
+        record Rejected(Rejection rejection) implements Completion {}
         /** The timeout was reached; the transaction may still become final. */
         record TimedOut() implements Completion {}
         /** Too many calls wait already; the transaction was not submitted. */
@@ -109,11 +109,11 @@ final class TransactionSubmitter {
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         // Waits before the transaction is submitted, so that its finality cannot be missed.
         CompletableFuture<Completion> answer = await(completion, transaction.id(), timeout, ownPermits::release);
-        var unused = batch.submit(transaction).whenComplete((refusal, fault) -> {
+        var unused = batch.submit(transaction).whenComplete((rejection, fault) -> {
             if (fault != null) {
                 completion.completeExceptionally(fault);
             } else {
-                refusal.ifPresent(why -> completion.complete(new Completion.Refused(why)));
+                rejection.ifPresent(why -> completion.complete(new Completion.Rejected(why)));
             }
         });
         // The caller goes on by reading the state, which must not delay the node's other events.
@@ -195,8 +195,8 @@ final class TransactionSubmitter {
                 ? CompletableFuture.completedFuture(new Completion.TimedOut())
                 : await(from, transaction.id(), timeout, completion);
         return batch.submit(transaction)
-                .thenCompose(refusal -> refusal.map(
-                                why -> CompletableFuture.<Completion>completedFuture(new Completion.Refused(why)))
+                .thenCompose(rejection -> rejection
+                        .map(why -> CompletableFuture.<Completion>completedFuture(new Completion.Rejected(why)))
                         .orElse(waited))
                 .whenComplete((outcome, fault) -> completion.complete(new Completion.TimedOut()));
     }

@@ -5,10 +5,9 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
-import io.quorate.protocol.mempool.Admission;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Observer;
-import io.quorate.protocol.types.RefusalCode;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
@@ -31,18 +30,18 @@ import org.slf4j.LoggerFactory;
 public final class TransactionIntake implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionIntake.class);
     private static final int MAX_WAITING = 32_768;
-    private static final Refusal OVERLOADED =
-            new Refusal(RefusalCode.OVERLOADED.name(), "the node is overloaded: retry shortly");
+    private static final Rejection OVERLOADED =
+            new Rejection(RejectionCode.OVERLOADED, "the node is overloaded: retry shortly");
 
-    private static final Refusal VERIFICATION_FAILED = new Refusal(
-            RefusalCode.UNCHECKED.name(),
+    private static final Rejection VERIFICATION_FAILED = new Rejection(
+            RejectionCode.UNCHECKED,
             "internal error while verifying the transaction (see the node's log): try another node");
 
-    private static final Refusal FULL = new Refusal(
-            Admission.Refused.MEMPOOL_FULL, "the backlog of pending transactions is full: retry in a few seconds");
+    private static final Rejection FULL = new Rejection(
+            RejectionCode.MEMPOOL_FULL, "the backlog of pending transactions is full: retry in a few seconds");
 
-    private static final Refusal LEFT_BEHIND = new Refusal(
-            RefusalCode.LEFT_BEHIND.name(),
+    private static final Rejection LEFT_BEHIND = new Rejection(
+            RejectionCode.LEFT_BEHIND,
             "this node is left behind, and would not see the transaction become final: use another node; "
                     + "quorate diagnose says how to fix this one");
 
@@ -50,13 +49,13 @@ public final class TransactionIntake implements Observer {
     private final Inbox inbox;
     private final Executor executor;
     private final Predicate<Transaction> full;
-    private final Function<Transaction, Optional<Refusal>> refusals;
-    private final Function<Transaction, Optional<Refusal>> withheld;
+    private final Function<Transaction, Optional<Rejection>> rejections;
+    private final Function<Transaction, Optional<Rejection>> withheld;
     private final BooleanSupplier leftBehind;
     private final Predicate<TransactionId> done;
     private final ConcurrentHashMap<TransactionId, Waiting> waiting = new ConcurrentHashMap<>();
 
-    private record Waiting(CompletableFuture<Optional<Refusal>> result, Group group) {}
+    private record Waiting(CompletableFuture<Optional<Rejection>> result, Group group) {}
 
     /** Transactions that were submitted together. They are answered together, which wakes a thread only once. */
     private final class Group {
@@ -85,15 +84,15 @@ public final class TransactionIntake implements Observer {
             Inbox inbox,
             Executor executor,
             Predicate<Transaction> full,
-            Function<Transaction, Optional<Refusal>> refusals,
-            Function<Transaction, Optional<Refusal>> withheld,
+            Function<Transaction, Optional<Rejection>> rejections,
+            Function<Transaction, Optional<Rejection>> withheld,
             BooleanSupplier leftBehind,
             Predicate<TransactionId> done) {
         this.verifier = verifier;
         this.inbox = inbox;
         this.executor = executor;
         this.full = full;
-        this.refusals = refusals;
+        this.rejections = rejections;
         this.withheld = withheld;
         this.leftBehind = leftBehind;
         this.done = done;
@@ -103,12 +102,12 @@ public final class TransactionIntake implements Observer {
      * Submits a group of transactions, as one input of the replica. The results are in the same order. The calling
      * thread verifies them, so that the time is charged to the client.
      */
-    public List<CompletableFuture<Optional<Refusal>>> submit(List<Transaction> transactions) {
+    public List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions) {
         // Read the store before adding entries, so that a failed read leaves none behind.
-        List<Optional<CompletableFuture<Optional<Refusal>>>> early =
+        List<Optional<CompletableFuture<Optional<Rejection>>>> early =
                 transactions.stream().map(this::answerUnverified).toList();
         Group fresh = new Group();
-        List<CompletableFuture<Optional<Refusal>>> answers = new ArrayList<>();
+        List<CompletableFuture<Optional<Rejection>>> answers = new ArrayList<>();
         for (int i = 0; i < transactions.size(); i++) {
             Transaction transaction = transactions.get(i);
             answers.add(early.get(i).orElseGet(() -> admit(transaction, fresh)));
@@ -118,22 +117,22 @@ public final class TransactionIntake implements Observer {
     }
 
     /** The answer to a transaction that is not worth a signature check; empty if it is. */
-    private Optional<CompletableFuture<Optional<Refusal>>> answerUnverified(Transaction transaction) {
-        Optional<Refusal> refusal = leftBehind.getAsBoolean()
+    private Optional<CompletableFuture<Optional<Rejection>>> answerUnverified(Transaction transaction) {
+        Optional<Rejection> rejection = leftBehind.getAsBoolean()
                 ? Optional.of(LEFT_BEHIND)
-                : refusals.apply(transaction).or(() -> Optional.of(FULL).filter(any -> full.test(transaction)));
+                : rejections.apply(transaction).or(() -> Optional.of(FULL).filter(any -> full.test(transaction)));
         // Last, so that a transaction which has just become final is not refused for that.
         if (done.test(transaction.id())) {
             return Optional.of(CompletableFuture.completedFuture(Optional.empty()));
         }
-        return refusal.map(why -> CompletableFuture.completedFuture(refusal));
+        return rejection.map(why -> CompletableFuture.completedFuture(rejection));
     }
 
-    private CompletableFuture<Optional<Refusal>> admit(Transaction transaction, Group fresh) {
+    private CompletableFuture<Optional<Rejection>> admit(Transaction transaction, Group fresh) {
         if (waiting.size() >= MAX_WAITING) {
             return CompletableFuture.completedFuture(Optional.of(OVERLOADED));
         }
-        CompletableFuture<Optional<Refusal>> result = new CompletableFuture<>();
+        CompletableFuture<Optional<Rejection>> result = new CompletableFuture<>();
         Waiting other = waiting.putIfAbsent(transaction.id(), new Waiting(result, fresh));
         if (other != null) {
             return other.result().copy();
@@ -156,16 +155,14 @@ public final class TransactionIntake implements Observer {
         for (Transaction transaction : transactions) {
             Verdict<Transaction> verdict = verifier.transaction(transaction);
             if (verdict instanceof Verdict.Accepted<Transaction> accepted) {
-                Optional<Refusal> refusal = withheld.apply(transaction);
-                if (refusal.isPresent()) {
-                    complete(transaction.id(), refusal);
+                Optional<Rejection> rejection = withheld.apply(transaction);
+                if (rejection.isPresent()) {
+                    complete(transaction.id(), rejection);
                 } else {
                     valid.add(accepted.verified());
                 }
-            } else if (verdict instanceof Verdict.Rejected<Transaction> rejected) {
-                complete(
-                        transaction.id(),
-                        Optional.of(new Refusal(rejected.peerFault().name(), rejected.reason())));
+            } else if (verdict instanceof Verdict.Invalid<Transaction> rejected) {
+                complete(transaction.id(), Optional.of(new Rejection(rejected.peerFault(), rejected.reason())));
             }
         }
         if (!valid.isEmpty() && !inbox.submit(new Input.Submitted(valid))) {
@@ -174,18 +171,18 @@ public final class TransactionIntake implements Observer {
     }
 
     @Override
-    public void submitted(TransactionId id, Optional<Refusal> refusal) {
-        complete(id, refusal);
+    public void submitted(TransactionId id, Optional<Rejection> rejection) {
+        complete(id, rejection);
     }
 
-    private void complete(TransactionId id, Optional<Refusal> refusal) {
+    private void complete(TransactionId id, Optional<Rejection> rejection) {
         Waiting one = waiting.remove(id);
         if (one != null) {
-            if (refusal.isPresent()) {
+            if (rejection.isPresent()) {
                 // A refusal does not wait for the others.
-                executor.execute(() -> one.result().complete(refusal));
+                executor.execute(() -> one.result().complete(rejection));
             }
-            one.group().answer(() -> one.result().complete(refusal));
+            one.group().answer(() -> one.result().complete(rejection));
         }
     }
 }

@@ -13,9 +13,9 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.VerifiedTransactions;
 import io.quorate.protocol.ingress.Verifier;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
@@ -40,9 +40,9 @@ class TransactionIntakeTest {
     private final Inbox inbox = new Inbox();
     private boolean full;
     private boolean leftBehind;
-    private Optional<Refusal> refusal = Optional.empty();
+    private Optional<Rejection> rejection = Optional.empty();
 
-    private Optional<Refusal> withheld = Optional.empty();
+    private Optional<Rejection> withheld = Optional.empty();
 
     private TransactionIntake intake(Transaction... done) {
         Set<TransactionId> ids = Stream.of(done).map(Transaction::id).collect(Collectors.toSet());
@@ -51,7 +51,7 @@ class TransactionIntakeTest {
                 inbox,
                 Runnable::run,
                 any -> full,
-                any -> refusal,
+                any -> rejection,
                 any -> withheld,
                 () -> leftBehind,
                 ids::contains);
@@ -75,22 +75,22 @@ class TransactionIntakeTest {
     void aFullBacklogRefusesWithoutVerification() {
         full = true;
 
-        Optional<Refusal> refusal =
+        Optional<Rejection> rejection =
                 intake().submit(List.of(transaction())).get(0).join();
 
-        assertThat(refusal).map(Refusal::code).hasValue("MEMPOOL_FULL");
+        assertThat(rejection).map(Rejection::code).hasValue("MEMPOOL_FULL");
         assertThat(inbox.isEmpty()).isTrue();
     }
 
     @Test
     void theSendersRightIsCheckedBeforeTheSignature() {
-        refusal = Optional.of(new Refusal("UNKNOWN_SENDER", "no member's key"));
+        rejection = Optional.of(new Rejection("UNKNOWN_SENDER", "no member's key"));
         Transaction forged = draft(3).signed(Signature.of(new byte[64]));
 
-        List<CompletableFuture<Optional<Refusal>>> answers =
+        List<CompletableFuture<Optional<Rejection>>> answers =
                 intake(transaction()).submit(List.of(forged, transaction()));
 
-        assertThat(answers.get(0)).isCompletedWithValue(refusal);
+        assertThat(answers.get(0)).isCompletedWithValue(rejection);
         assertThat(answers.get(1)).as("final before its key was revoked").isCompletedWithValue(Optional.empty());
         assertThat(inbox.isEmpty()).isTrue();
     }
@@ -98,7 +98,7 @@ class TransactionIntakeTest {
     @Test
     void theReplicasResultIsReturned() throws Exception {
         TransactionIntake transactionIntake = intake();
-        CompletableFuture<Optional<Refusal>> answer =
+        CompletableFuture<Optional<Rejection>> answer =
                 transactionIntake.submit(List.of(transaction())).get(0);
         assertThat(Inboxes.next(inbox)).isInstanceOf(Input.Submitted.class);
 
@@ -120,9 +120,16 @@ class TransactionIntakeTest {
         };
         Verifier failing = new Verifier(CHAIN, SignatureSchemes.ed25519(), SignatureSchemes.ed25519(), broken);
         TransactionIntake transactionIntake = new TransactionIntake(
-                failing, inbox, Runnable::run, any -> full, any -> refusal, any -> withheld, () -> false, id -> false);
+                failing,
+                inbox,
+                Runnable::run,
+                any -> full,
+                any -> rejection,
+                any -> withheld,
+                () -> false,
+                id -> false);
         assertThat(transactionIntake.submit(List.of(transaction())).get(0).join())
-                .map(Refusal::code)
+                .map(Rejection::code)
                 .hasValue("UNCHECKED");
     }
 
@@ -131,10 +138,10 @@ class TransactionIntakeTest {
         Transaction forged = draft(3).signed(Signature.of(new byte[64]));
         TransactionIntake transactionIntake = intake(transaction(5));
 
-        List<CompletableFuture<Optional<Refusal>>> answers = transactionIntake.submit(
+        List<CompletableFuture<Optional<Rejection>>> answers = transactionIntake.submit(
                 List.of(transaction(2), forged, transaction(4), transaction(5), transaction(2)));
 
-        assertThat(answers.get(1).get(1, TimeUnit.MINUTES)).map(Refusal::code).hasValue("INVALID_SIGNATURE");
+        assertThat(answers.get(1).get(1, TimeUnit.MINUTES)).map(Rejection::code).hasValue("INVALID_SIGNATURE");
         assertThat(answers.get(3)).as("final already").isCompletedWithValue(Optional.empty());
         assertThat(Inboxes.next(inbox))
                 .isInstanceOfSatisfying(
@@ -146,10 +153,10 @@ class TransactionIntakeTest {
 
         assertThat(answers.get(2)).isNotDone();
         transactionIntake.submitted(transaction(2).id(), Optional.empty());
-        transactionIntake.submitted(transaction(4).id(), Optional.of(new Refusal("EXPIRED", "late")));
+        transactionIntake.submitted(transaction(4).id(), Optional.of(new Rejection("EXPIRED", "late")));
         assertThat(answers.get(0)).isCompletedWithValue(Optional.empty());
         assertThat(answers.get(4)).as("a duplicate in the group").isCompletedWithValue(Optional.empty());
-        assertThat(answers.get(2)).isCompletedWithValue(Optional.of(new Refusal("EXPIRED", "late")));
+        assertThat(answers.get(2)).isCompletedWithValue(Optional.of(new Rejection("EXPIRED", "late")));
     }
 
     @Test
@@ -157,14 +164,14 @@ class TransactionIntakeTest {
         leftBehind = true;
 
         assertThat(intake().submit(List.of(transaction())).get(0).join())
-                .map(Refusal::code)
+                .map(Rejection::code)
                 .hasValue("LEFT_BEHIND");
         assertThat(inbox.isEmpty()).isTrue();
     }
 
     @Test
     void aWithheldTransactionNeverReachesTheReplica() {
-        withheld = Optional.of(new Refusal("UNKNOWN_MODULE", "no such module"));
+        withheld = Optional.of(new Rejection("UNKNOWN_MODULE", "no such module"));
 
         assertThat(intake().submit(List.of(transaction())).get(0)).isCompletedWithValue(withheld);
         assertThat(inbox.isEmpty()).isTrue();

@@ -41,6 +41,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
@@ -99,8 +100,8 @@ class VerifierPoolTest {
     /** Refuses transactions of 100 bytes. Those of 200 bytes are mallory's, and take seconds to decode. */
     private final class Check implements TransactionCheck {
         @Override
-        public Optional<Application.Refusal> refuse(Transaction transaction, BlockTime now) {
-            return Optional.of(new Application.Refusal("EXPIRED", "")).filter(any -> has(transaction, 100));
+        public Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now) {
+            return Optional.of(new Rejection("EXPIRED", "")).filter(any -> has(transaction, 100));
         }
 
         @Override
@@ -109,7 +110,7 @@ class VerifierPoolTest {
         }
 
         @Override
-        public Optional<Application.Refusal> withhold(Transaction transaction) {
+        public Optional<Rejection> checkAdmission(Transaction transaction) {
             if (has(transaction, 200)) {
                 time.compute(Duration.ofSeconds(Runtime.getRuntime().availableProcessors() + 2));
             }
@@ -616,6 +617,6 @@ class VerifierPoolTest {
         verifierPool.receive(BOB, vote(1, 1));
 
         assertThat(Inboxes.next(inbox)).isInstanceOf(Input.Received.class);
-        assertThat(Inboxes.next(inbox)).isInstanceOf(Input.Rejected.class);
+        assertThat(Inboxes.next(inbox)).isInstanceOf(Input.InvalidMessage.class);
     }
 }

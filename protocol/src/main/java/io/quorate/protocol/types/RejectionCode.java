@@ -1,7 +1,7 @@
 package io.quorate.protocol.types;
 
-/** Why a node refuses a transaction, whichever modules it calls. Clients match on the names, which never change. */
-public enum RefusalCode {
+/** Why a node rejects a transaction or a query, whichever modules it calls. Clients match on the names, which never change. */
+public enum RejectionCode implements Rejection.Code {
     EXPIRED("its expiry has passed"),
     EXPIRY_TOO_FAR("its expiry is more than an hour ahead"),
     ALREADY_KNOWN("it has executed before"),
@@ -16,12 +16,13 @@ public enum RefusalCode {
     LEFT_BEHIND("the node cannot catch up; use another node"),
     UPGRADE_REQUIRED("the node lacks an upgrade; use another node"),
     STOPPED("the node has stopped; use another node"),
+    MALFORMED_QUERY("the query cannot be decoded, or its module finds it malformed"),
     UNCHECKED("verifying it caused an internal error; use another node"),
     INTERNAL("checking or executing it caused an internal error; see the node's log");
 
     private final String meaning;
 
-    RefusalCode(String meaning) {
+    RejectionCode(String meaning) {
         this.meaning = meaning;
     }
 

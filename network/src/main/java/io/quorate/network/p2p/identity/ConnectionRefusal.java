@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param fault the fault that has just caused a ban
  * @param detail an addition for this node's log, or empty; never sent
  */
-public record Refusal(Cause cause, Duration ban, Optional<PeerFault> fault, String detail) {
+public record ConnectionRefusal(Cause cause, Duration ban, Optional<PeerFault> fault, String detail) {
     /** Generous, because the refusal of a peer with another protocol version must not count as a fault. */
     public static final int MAX_BYTES = 256;
 
@@ -55,16 +55,16 @@ public record Refusal(Cause cause, Duration ban, Optional<PeerFault> fault, Stri
         }
     }
 
-    public static Refusal of(Cause cause) {
+    public static ConnectionRefusal of(Cause cause) {
         return of(cause, "");
     }
 
-    public static Refusal of(Cause cause, String detail) {
-        return new Refusal(cause, Duration.ZERO, Optional.empty(), detail);
+    public static ConnectionRefusal of(Cause cause, String detail) {
+        return new ConnectionRefusal(cause, Duration.ZERO, Optional.empty(), detail);
     }
 
-    public static Refusal banned(Duration remaining, Optional<PeerFault> fault) {
-        return new Refusal(Cause.BANNED, remaining, fault, "");
+    public static ConnectionRefusal banned(Duration remaining, Optional<PeerFault> fault) {
+        return new ConnectionRefusal(Cause.BANNED, remaining, fault, "");
     }
 
     /** One line for the log. */
@@ -85,10 +85,10 @@ public record Refusal(Cause cause, Duration ban, Optional<PeerFault> fault, Stri
     }
 
     /** Never fails: a peer with another protocol version may refuse before its hello. Unknown content is {@code OTHER}. */
-    public static Refusal decode(byte[] bytes) {
+    public static ConnectionRefusal decode(byte[] bytes) {
         try {
             PeerWire.Refusal wire = Parsing.parse(bytes, SHAPE, PeerWire.Refusal.parser());
-            return new Refusal(
+            return new ConnectionRefusal(
                     Cause.valueOf(wire.getCause().name()),
                     Duration.ofSeconds(Integer.toUnsignedLong(wire.getBanSeconds())),
                     wire.getFault() == PeerWire.Refusal.Fault.NONE

@@ -9,6 +9,8 @@ x-validator: &validator
       COMMIT: ${COMMIT:-unknown}
   environment:
     QUORATE_MEMORY: 512MB
+    # Development keys listen on loopback by default, where the other containers cannot reach them.
+    QUORATE_LISTEN_ADDR: 0.0.0.0
     # A published port does not reach a container's own loopback.
     QUORATE_RPC_EXTERNAL: "true"
     QUORATE_RPC_BEHIND_PROXY: "true"

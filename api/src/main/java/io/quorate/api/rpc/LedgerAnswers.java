@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -25,7 +24,9 @@ public final class LedgerAnswers {
 
     /** Whose a key is. */
     public record Identity(
-            @Doc("who may write to the chain") Access access,
+            @Doc("whether this is a development chain, where a topic without a slash is not completed")
+            boolean development,
+
             @Doc("the key, or its address if it is long") PublicKey publicKey,
 
             @Doc("the member that it belongs to; omitted if there is none")
@@ -52,7 +53,7 @@ public final class LedgerAnswers {
             @Doc("the instance's full name") String instanceId,
             @Doc("the key that votes for the instance") PublicKey publicKey,
 
-            @Doc("height of the block with the transaction; omitted if a member's instance was registered before")
+            @Doc("height of the block with the transaction; omitted if the instance was registered before")
             Optional<Height> height,
 
             @Doc("id of the transaction; omitted with height")
@@ -72,18 +73,8 @@ public final class LedgerAnswers {
             @Doc("its id") String instanceId,
             @Doc("the key that votes for it") PublicKey publicKey,
 
-            @Doc("for a guest's: the block that registered it")
-            Optional<Height> height,
-
-            @Doc("for a guest's: the transaction that registered it")
-            Optional<TransactionId> txId,
-
-            @Doc("for a member's: the prefixes under which it may write")
-            Optional<List<String>> prefixes,
-
-            @Doc("for a member's: whether its key is revoked")
-            Optional<Boolean> revoked,
-
+            @Doc("the prefixes under which it may write") List<String> prefixes,
+            @Doc("whether its key is revoked") boolean revoked,
             @Doc("its vote on the requested decision") Optional<DecisionJson.VoteJson> vote) {}
 
     public record Totals(

@@ -136,7 +136,7 @@ public final class ReceiptCommand implements Callable<Integer> {
     /** A receipt holds the full name, and is checked against the request. */
     private static About completed(About about, RpcClient rpc) throws InterruptedException {
         if (about instanceof About.Decision decision) {
-            return new About.Decision(CallerNamespace.ofNode(rpc).complete(decision.topic()));
+            return new About.Decision(CallerNamespace.ofNode(rpc).completeTopic(decision.topic()));
         }
         return about instanceof About.Key key
                 ? new About.Key(CallerNamespace.ofNode(rpc).complete(key.key()))

@@ -9,8 +9,6 @@ import io.quorate.cli.rpc.CredentialOptions;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;
@@ -40,8 +38,8 @@ import picocli.CommandLine.Spec;
         name = "bench",
         header = "Generate load over RPC, and measure latency and throughput.",
         description = {
-            "Transactions are signed locally and write random values. On an open chain new keys sign them;"
-                    + " a chain of members needs --key. Latency is measured"
+            "Transactions are signed locally and write random values. On a development chain the public"
+                    + " operator keys of its members sign them; any other chain needs --key. Latency is measured"
                     + " from a transaction's scheduled send time until the node reports it final and durable. With"
                     + " --clients, each client sends its next transaction when the previous one is final (closed"
                     + " loop); with --rate, transactions are sent at a fixed rate (open loop)."
@@ -138,13 +136,6 @@ public final class BenchCommand implements Callable<Integer> {
             defaultValue = "1000",
             description = "Number of distinct keys that each client overwrites. Default: 1000.")
     private int keys;
-
-    @Option(
-            names = "--scheme",
-            paramLabel = "SCHEME",
-            defaultValue = "ed25519",
-            description = "Signature scheme of the new keys: ed25519 (default), or the chain's scheme.")
-    private String scheme = "";
 
     @Option(
             names = "--duration",
@@ -254,8 +245,6 @@ public final class BenchCommand implements Callable<Integer> {
                 passphraseFiles.size() == keyFiles.size() || passphraseFiles.size() <= Math.min(1, keyFiles.size()),
                 "--passphrase-file",
                 "given once for all --key, or once for each");
-        Optional<SignatureScheme> signing = SignatureSchemes.byId(scheme);
-        check(problems, signing.isPresent(), "--scheme", "one of " + String.join(", ", SignatureSchemes.IDS));
         BenchOptions.Times times = new BenchOptions.Times(
                 time(problems, "--warmup", warmup, Duration.ZERO, MAX_DURATION),
                 time(problems, "--duration", duration, MIN_DURATION, MAX_DURATION));
@@ -269,8 +258,7 @@ public final class BenchCommand implements Callable<Integer> {
                 pace,
                 senders,
                 signers(),
-                new BenchWorkload.Shape(
-                        size, operations, keys, signing.orElseThrow().newest()),
+                new BenchWorkload.Shape(size, operations, keys),
                 times,
                 transactionTimeout);
     }

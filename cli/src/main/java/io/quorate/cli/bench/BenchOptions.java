@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param pace how the load is generated
  * @param senders number of senders, each with keys of the store of its own
- * @param signers the keys that the senders share; if there are none, each gets a new one
+ * @param signers the keys that the senders share; if there are none, the operator keys of a development chain
  * @param timeout maximum time for a transaction to become final
  */
 record BenchOptions(

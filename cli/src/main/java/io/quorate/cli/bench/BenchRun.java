@@ -2,13 +2,16 @@ package io.quorate.cli.bench;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.quorate.api.rpc.LedgerAnswers.Identity;
 import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.cli.bench.ChainProbe.Found;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.transport.Transport;
 import io.quorate.node.config.OperatorException;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -25,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs one benchmark: asks the nodes for their chain, generates the load and collects the measurement. Blocks the
@@ -88,8 +92,9 @@ record BenchRun(
 
     private Finished run() throws InterruptedException {
         Map<NettyHttpPool, Found.Chain> chains = probe();
+        NettyHttpPool first = chains.keySet().iterator().next();
         Found.Chain chain = chains.values().iterator().next();
-        BenchWorkload benchWorkload = workload(chain, chains.values());
+        BenchWorkload benchWorkload = workload(chain, chains.values(), senders(first, chain));
         int bytes = benchWorkload.transaction().size();
         try (PresignedTransactions presigned = PresignedTransactions.start(benchWorkload, presignedCount(bytes))) {
             List<NodeLink> links = new ArrayList<>();
@@ -156,7 +161,7 @@ record BenchRun(
         return OPEN_CONNECTIONS;
     }
 
-    private BenchWorkload workload(Found.Chain chain, Iterable<Found.Chain> chains) {
+    private BenchWorkload workload(Found.Chain chain, Iterable<Found.Chain> chains, List<BenchSender> senders) {
         BlockTime latest = new BlockTime(System.currentTimeMillis());
         for (Found.Chain each : chains) {
             latest = BlockTime.max(latest, each.head());
@@ -165,25 +170,57 @@ record BenchRun(
         long start = System.nanoTime();
         Supplier<BlockTime> expiry = () -> base.plus(Duration.ofNanos(System.nanoTime() - start));
         try {
-            return new BenchWorkload(options.shape(), chain.id(), expiry, senders(chain), new SecureRandom());
+            return new BenchWorkload(options.shape(), chain.id(), expiry, senders, new SecureRandom());
         } catch (IllegalArgumentException e) {
             throw OperatorException.usage("--size or --operations is too large: " + e.getMessage());
         }
     }
 
-    private List<BenchSender> senders(Found.Chain chain) {
-        List<Signer> signers = options.signers();
-        if (signers.isEmpty() && chain.access() == Access.MEMBERS) {
+    private List<BenchSender> senders(NettyHttpPool node, Found.Chain chain) throws InterruptedException {
+        if (!options.signers().isEmpty()) {
+            return senders(options.signers(), chain.keys());
+        }
+        List<Signer> candidates = chain.operator().development() ? developmentKeys(chain.operator()) : List.of();
+        Found found = onLoop(() -> ChainProbe.ask(
+                        node, candidates.stream().map(Signer::publicKey).toList()))
+                .join();
+        if (!(found instanceof Found.Chain answer)) {
+            throw OperatorException.failure(
+                    "the node stopped answering (" + ((Found.Failed) found).kind() + "): try again");
+        }
+        List<Signer> signers = new ArrayList<>();
+        List<Identity> identities = new ArrayList<>();
+        for (int at = 0; at < candidates.size(); at++) {
+            if (answer.keys().get(at).operator()) {
+                signers.add(candidates.get(at));
+                identities.add(answer.keys().get(at));
+            }
+        }
+        if (signers.isEmpty()) {
             throw OperatorException.usage(
                     "only members write to this chain: pass an operator or instance key with --key FILE,"
                             + " such as keystore/account.json in a node's base path");
         }
+        return senders(signers, identities);
+    }
+
+    private List<BenchSender> senders(List<Signer> signers, List<Identity> identities) {
         SecureRandom random = new SecureRandom();
         return IntStream.range(0, Math.max(options.senders(), signers.size()))
-                .mapToObj(at -> signers.isEmpty()
-                        ? BenchSender.guest(options.shape().scheme(), random)
-                        : BenchSender.of(
-                                signers.get(at % signers.size()), chain.keys().get(at % signers.size()), random))
+                .map(at -> at % signers.size())
+                .mapToObj(at -> BenchSender.of(signers.get(at), identities.get(at), random))
+                .toList();
+    }
+
+    /** The public operator keys, in the signature scheme of the node's own operator key. */
+    private static List<Signer> developmentKeys(Identity ofNode) {
+        SignatureScheme scheme = SignatureSchemes.IDS.stream()
+                .flatMap(id -> SignatureSchemes.byId(id).stream())
+                .filter(ofNode.publicKey()::isHashedAddressIn)
+                .findFirst()
+                .orElseGet(SignatureSchemes::ed25519);
+        return Stream.of(DevelopmentKeys.values())
+                .map(keys -> keys.account(scheme).signer())
                 .toList();
     }
 

@@ -1,10 +1,8 @@
 package io.quorate.cli.bench;
 
 import io.quorate.api.rpc.LedgerAnswers.Identity;
-import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.OperatorException;
-import io.quorate.protocol.types.Access;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
@@ -16,14 +14,8 @@ record BenchSender(Signer signer, String prefix) {
     private static final String BENCH = "bench/";
     private static final int NAME_DIGITS = 16;
 
-    /** A new key, which only an open chain accepts. */
-    static BenchSender guest(SignatureScheme scheme, SecureRandom random) {
-        Signer signer = scheme.signer(scheme.generateSeed(random));
-        return new BenchSender(signer, BENCH + signer.publicKey().toHex().substring(0, NAME_DIGITS) + "/");
-    }
-
     /**
-     * A key of the user's.
+     * A sender that writes where its key may.
      *
      * @throws OperatorException if that key may write nothing
      */
@@ -42,9 +34,6 @@ record BenchSender(Signer signer, String prefix) {
         }
         if (!key.prefixes().isEmpty()) {
             return namespace + key.prefixes().get(0);
-        }
-        if (key.access() == Access.OPEN) {
-            return "";
         }
         throw OperatorException.failure(
                 "--key: key " + key.publicKey()

@@ -1,6 +1,5 @@
 package io.quorate.cli.bench;
 
-import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.types.BlockTime;
@@ -33,9 +32,8 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
      * @param valueBytes length of each value
      * @param operations number of values
      * @param keys number of keys that each sender writes before it writes them again
-     * @param scheme of the keys that are made for guests
      */
-    record Shape(int valueBytes, int operations, int keys, SignatureScheme scheme) {}
+    record Shape(int valueBytes, int operations, int keys) {}
 
     /**
      * Checks that a transaction can be made.

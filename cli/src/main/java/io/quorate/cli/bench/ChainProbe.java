@@ -7,7 +7,6 @@ import io.quorate.api.rpc.LedgerAnswers.Identity;
 import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.cli.bench.HttpPool.Reply;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import java.time.Duration;
@@ -26,9 +25,10 @@ final class ChainProbe {
         /**
          * The node's chain, and the time of its newest final block.
          *
+         * @param operator the identity of the node's own operator key
          * @param keys the identities of the keys that were asked for, in their order
          */
-        record Chain(ChainId id, BlockTime head, Access access, List<Identity> keys) implements Found {}
+        record Chain(ChainId id, BlockTime head, Identity operator, List<Identity> keys) implements Found {}
 
         record Failed(String kind) implements Found {}
     }
@@ -68,12 +68,12 @@ final class ChainProbe {
             BlockTime time = head.isMissingNode()
                     ? new BlockTime(0)
                     : Json.parseAnswer(head, Head.class).header().timeMillis();
-            Access access = identity(answers.get(2)).access();
+            Identity operator = identity(answers.get(2));
             List<Identity> keys =
                     answers.stream().skip(FIXED_CALLS).map(ChainProbe::identity).toList();
             return Json.parseAnswer(state, State.class)
                     .summary()
-                    .<Found>map(summary -> new Found.Chain(summary.chainId(), time, access, keys))
+                    .<Found>map(summary -> new Found.Chain(summary.chainId(), time, operator, keys))
                     .orElseGet(() -> new Found.Failed(FailureKinds.MALFORMED));
         } catch (IllegalArgumentException e) {
             return new Found.Failed(FailureKinds.MALFORMED);

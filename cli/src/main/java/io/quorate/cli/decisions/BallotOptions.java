@@ -39,7 +39,7 @@ final class BallotOptions {
     void complete(RpcClient client, Optional<AccountClient> account) throws InterruptedException {
         CallerNamespace own = account.isPresent() ? account.get().namespace() : CallerNamespace.ofNode(client);
         instance = own.complete(instance);
-        decision = own.complete(decision);
+        decision = own.completeTopic(decision);
     }
 
     Path directory(Terminal terminal) {

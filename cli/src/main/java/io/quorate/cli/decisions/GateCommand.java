@@ -20,7 +20,6 @@ import io.quorate.client.PolicyVerifier;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Pin;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Receipt;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,7 +132,7 @@ public final class GateCommand implements Callable<Integer> {
             throw OperatorException.usage("--policy requires --chain: without the genesis nothing can be verified");
         }
         // Otherwise the node would choose whose topic is meant.
-        if (given.filter(trust -> trust.genesis().access() == Access.MEMBERS).isPresent()
+        if (given.filter(trust -> !trust.genesis().development()).isPresent()
                 && Names.member(topic).isEmpty()) {
             throw OperatorException.usage("gate: " + Quoted.of(topic) + " is not a full topic: write MEMBER/NAME");
         }

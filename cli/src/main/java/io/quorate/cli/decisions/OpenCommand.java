@@ -139,7 +139,7 @@ public final class OpenCommand extends ClientCommand<Changed> {
             CallerNamespace own = account.get().namespace();
             Operation operation = OperationJson.read(rules.put("operation", "openDecision"), own);
             AccountClient.Done done = account.get().perform(operation);
-            return account.get().answer(own.complete(decision), done);
+            return account.get().answer(own.completeTopic(decision), done);
         }
         return client.call("system.quorum.open", rules, Changed.class);
     }

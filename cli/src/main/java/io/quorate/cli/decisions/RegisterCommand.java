@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Identity;
 import io.quorate.api.rpc.LedgerAnswers.Registered;
-import io.quorate.chain.module.Names;
-import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.NewKey;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.options.KeyProofFile;
@@ -16,10 +14,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.AccountClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.node.config.OperatorException;
-import io.quorate.protocol.types.Access;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -34,8 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "register",
         header = "Register an instance, so that it can vote.",
         description = "%nThe node generates and stores a key for the instance. Use --key to register your own key"
-                + " instead. A member's instance is registered by the node's operator key; on an open chain, a name"
-                + " without a slash is a guest's, which registers itself.%n",
+                + " instead. The node's operator key signs the registration.%n",
         sortOptions = false,
         footer = {
             "",
@@ -98,18 +92,7 @@ public final class RegisterCommand extends ClientCommand<Registered> {
         if (account.isEmpty()) {
             return client.call("system.register", parameters, Registered.class);
         }
-        Operation asGuest = operation();
-        Identity operator = client.call("system.identity", Identity.class);
-        if (operator.access() == Access.MEMBERS || Names.member(instance).isPresent()) {
-            return registerOwnKey(account.get(), operator, parameters);
-        }
-        if (newKey || !prefixes.isEmpty()) {
-            throw OperatorException.usage(
-                    "--prefix and --new-key need a member's instance: on an open chain, write MEMBER/NAME");
-        }
-        AccountClient.Done done = account.get().perform(asGuest);
-        QuorumResult.Registered result = done.result(QuorumResult.Registered.class);
-        return new Registered(true, instance, result.publicKey(), Optional.of(done.height()), Optional.of(done.id()));
+        return registerOwnKey(account.get(), client.call("system.identity", Identity.class), parameters);
     }
 
     /** The key only proves its possession; the node's operator key sends the transaction. */
@@ -137,14 +120,6 @@ public final class RegisterCommand extends ClientCommand<Registered> {
         return ofOperator.orElseThrow(
                 () -> OperatorException.failure(
                         "this node has no member's operator key, so it cannot register an instance: pass a node of your member with --rpc"));
-    }
-
-    private Operation operation() {
-        try {
-            return new QuorumOperation.RegisterInstance(instance);
-        } catch (IllegalArgumentException e) {
-            throw OperatorException.usage(e.getMessage() + ": got \"" + instance + "\"");
-        }
     }
 
     @Override

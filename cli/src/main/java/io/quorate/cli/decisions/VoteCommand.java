@@ -63,7 +63,7 @@ public final class VoteCommand extends ClientCommand<Voted> {
                     .perform(OperatorException.check(
                             "",
                             () -> new QuorumOperation.CastVote(
-                                    own.complete(instance), own.complete(decision), value, total))));
+                                    own.complete(instance), own.completeTopic(decision), value, total))));
         }
         ObjectNode parameters = Json.object()
                 .put("instanceId", instance)

@@ -1,6 +1,7 @@
 package io.quorate.cli.devnet;
 
 import io.quorate.cli.genesis.DevelopmentMembers;
+import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
@@ -18,6 +19,7 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
@@ -27,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Runs the validators of a development network as child processes. */
@@ -122,14 +125,15 @@ final class Devnet implements AutoCloseable {
         }
         String name = "validator-" + (index + 1);
         Keystore keystore = Keystore.open(NodeKeys.directory(directory.resolve(name)));
-        KeyEntry node = keystore.loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, Optional.empty());
-        KeyEntry validator =
-                keystore.loadOrGenerate(KeyPurpose.VALIDATOR.id(), KeyPurpose.VALIDATOR, votes, Optional.empty());
-        KeyEntry account =
-                keystore.loadOrGenerate(KeyPurpose.ACCOUNT.id(), KeyPurpose.ACCOUNT, votes.newest(), Optional.empty());
-        Genesis.Member member = new Genesis.Member(
-                name, validator.publicKey(), account.publicKey().address(), new VotingPower(DevelopmentMembers.STAKE));
-        return new Identity(name, node, member, List.of("--name", name));
+        BiFunction<KeyPurpose, SignatureScheme, KeyEntry> stored =
+                (purpose, scheme) -> keystore.loadOrGenerate(purpose.id(), purpose, scheme, Optional.empty());
+        NodeKeySet keys = NodeKeySet.of(votes, true, stored);
+        Genesis.Member member = DevelopmentMembers.of(name, stored.apply(KeyPurpose.OWNER, votes.newest()), keys);
+        return new Identity(
+                name,
+                keys.node(),
+                member,
+                List.of("--name", name, "--owner", member.accountKey().toHex()));
     }
 
     /** A built-in chain if one has this scheme and this number of validators, otherwise a new genesis file. */
@@ -154,6 +158,7 @@ final class Devnet implements AutoCloseable {
                         template.epochDuration(),
                         SchemeOption.widened(template.limits(), votes),
                         identities.stream().map(Identity::member).toList())
+                .withAccess(Access.MEMBERS)
                 .withModules(modules.specs());
         byte[] bytes = GenesisFile.write(genesis);
         ChainId id = modules.check(bytes, "devnet").chain();

@@ -1,22 +1,29 @@
 package io.quorate.cli.genesis;
 
+import io.quorate.chain.members.MemberFiles;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
+import java.util.List;
+import java.util.Optional;
 
-/** Creates genesis validators from the public development keys. */
+/** Creates the founders of a development chain, with their member files, from the public development keys. */
 public final class DevelopmentMembers {
     /** Stake of each validator. */
     public static final long STAKE = 100;
 
     private DevelopmentMembers() {}
 
+    /** The founder whose node runs with an option such as {@code --alice}. */
     public static Genesis.Member of(DevelopmentKeys keys, SignatureScheme votes) {
-        return new Genesis.Member(
-                keys.id(),
-                keys.validator(votes).publicKey(),
-                keys.account(votes).publicKey().address(),
-                new VotingPower(STAKE));
+        NodeKeySet onNode = new NodeKeySet(keys.account(votes), keys.node(), Optional.of(keys.validator(votes)));
+        return of(keys.id(), keys.owner(votes), onNode);
+    }
+
+    /** A founder with these keys, and without addresses. */
+    public static Genesis.Member of(String name, KeyEntry owner, NodeKeySet keys) {
+        return MemberFiles.founder(keys.memberFile(name, owner, List.of()), new VotingPower(STAKE));
     }
 }

@@ -14,7 +14,6 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.OperatorException;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
@@ -63,12 +62,6 @@ public record GenesisCommand(Terminal terminal) {
                             description = "Create a development chain with the first N (1 to 6) development keys:"
                                     + " alice, bob, ...")
                     Optional<Integer> development,
-            @Option(
-                            names = "--access",
-                            paramLabel = "members|open",
-                            description =
-                                    "Who may connect and write. Only a development chain may be open, and is by default.")
-                    Optional<Access> access,
             @Mixin NewChainOptions options,
             @Option(names = "--time", paramLabel = "TIME", description = "Time of the genesis block. Default: now.")
                     Optional<String> time,
@@ -85,7 +78,7 @@ public record GenesisCommand(Terminal terminal) {
         }
         Genesis draft = options.draft(
                 name, development.isPresent(), time.map(GenesisCommand::time).orElseGet(NewChainOptions::now), members);
-        byte[] bytes = GenesisFile.write(access.map(draft::withAccess).orElse(draft));
+        byte[] bytes = GenesisFile.write(draft);
         ChainId chain = options.modules().check(bytes, "genesis new").chain();
         if (out.isEmpty()) {
             terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
@@ -132,7 +125,6 @@ public record GenesisCommand(Terminal terminal) {
             node.put("chainId", genesis.chain().toString())
                     .put("name", genesis.name())
                     .put("development", genesis.development())
-                    .put("access", genesis.access().label())
                     .put("time", Instant.ofEpochMilli(genesis.time().millis()).toString())
                     .put("scheme", genesis.scheme())
                     .put("totalPower", total.units())

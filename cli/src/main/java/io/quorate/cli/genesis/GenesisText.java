@@ -5,7 +5,6 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.members.MemberFiles;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Parameters;
@@ -26,8 +25,6 @@ public final class GenesisText {
         lines.add("chain       " + genesis.name() + (genesis.development() ? " (for development)" : ""));
         lines.add("chain id    " + genesis.chain());
         genesis.restart().ifPresent(restart -> lines.add(line(restart)));
-        lines.add("access      "
-                + (genesis.access() == Access.OPEN ? "open: anybody connects and writes" : "members only"));
         lines.add("time        " + Instant.ofEpochMilli(genesis.time().millis()));
         lines.add("scheme      " + genesis.scheme());
         lines.addAll(lines(genesis.parameters()));
@@ -48,10 +45,6 @@ public final class GenesisText {
         VotingPower total = genesis.validators().total();
         lines.add("power       " + total + ", quorum " + total.leastQuorum() + ", Byzantine power tolerated "
                 + total.toleratedByzantine());
-        for (Staking.Allotment allotment : staking.allotments()) {
-            lines.add(String.format(
-                    Locale.ROOT, "allotment   stake %-8s account %s", allotment.stake(), allotment.account()));
-        }
         for (Genesis.Member member : genesis.members()) {
             lines.add(String.format(
                     Locale.ROOT,

@@ -37,7 +37,7 @@ final class NewChainOptions {
         return new BlockTime(Instant.now().truncatedTo(ChronoUnit.SECONDS).toEpochMilli());
     }
 
-    /** The content of the genesis file, not yet checked and without its chain id. A development chain is open. */
+    /** The content of the genesis file, not yet checked and without its chain id. */
     Genesis draft(String name, boolean development, BlockTime time, List<Genesis.Member> founders) {
         Parameters first = parameters.forNewChain(scheme(), development);
         return new Genesis(
@@ -51,7 +51,7 @@ final class NewChainOptions {
                         first.epochDuration(),
                         first.limits(),
                         founders)
-                .withAccess(development ? Access.OPEN : Access.MEMBERS)
+                .withAccess(Access.MEMBERS)
                 .withStorageBudget(first.storageBudget())
                 .withModules(modules.specs());
     }

@@ -27,7 +27,7 @@ public record GovernanceClient(RpcClient client) {
         return require("member.get", byKey(key), MemberDetails.class);
     }
 
-    /** As {@link #member(PublicKey)}; empty for the key of a guest, and for a revoked one. */
+    /** As {@link #member(PublicKey)}; empty for a key of no member, and for a revoked one. */
     public Optional<MemberDetails> findMember(PublicKey key) throws InterruptedException {
         return find("member.get", byKey(key), MemberDetails.class);
     }

@@ -48,7 +48,7 @@ final class OwnerKeyOptions {
     Signer load(Terminal terminal) {
         return development
                 .get()
-                .map(keys -> keys.account(scheme.scheme()).signer())
+                .map(keys -> keys.owner(scheme.scheme()).signer())
                 .orElseGet(() -> KeyFiles.load("--owner-key", file.orElseThrow(), passphraseFile, terminal));
     }
 

@@ -2,21 +2,21 @@ package io.quorate.cli.rpc;
 
 import io.quorate.api.rpc.LedgerAnswers.Identity;
 import io.quorate.chain.module.Names;
-import io.quorate.protocol.types.Access;
 import java.util.Optional;
 
 /**
  * Completes names without a slash with the caller's member (members.md, Names). A node does this for the calls that it
  * signs; a command must do it for what it signs, hashes or verifies itself.
  *
- * @param member empty on an open chain, and for a key of no member
+ * @param member empty for a key of no member
+ * @param development whether the chain is a development chain
  */
-public record CallerNamespace(Optional<String> member) {
+public record CallerNamespace(Optional<String> member, boolean development) {
     /** Leaves every name as it is. */
-    public static final CallerNamespace NONE = new CallerNamespace(Optional.empty());
+    public static final CallerNamespace NONE = new CallerNamespace(Optional.empty(), false);
 
     public static CallerNamespace of(Identity identity) {
-        return identity.access() == Access.OPEN ? NONE : new CallerNamespace(identity.member());
+        return new CallerNamespace(identity.member(), identity.development());
     }
 
     /** The namespace of the member whose operator key the node has. */
@@ -24,7 +24,13 @@ public record CallerNamespace(Optional<String> member) {
         return of(client.call("system.identity", Identity.class));
     }
 
+    /** The full name of an instance, or of a key of the store. */
     public String complete(String name) {
         return Names.complete(member, name);
+    }
+
+    /** The topic as the chain stores it. On a development chain, all members share the topics without a slash. */
+    public String completeTopic(String topic) {
+        return development ? topic : complete(topic);
     }
 }

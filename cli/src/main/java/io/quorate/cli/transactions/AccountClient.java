@@ -31,7 +31,6 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.Ledger;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -120,9 +119,9 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
             return CallerNamespace.of(
                     client.call("system.identity", Json.object().put("publicKey", key.toHex()), Identity.class));
         }
-        return verifier.get().genesis().access() == Access.OPEN
-                ? CallerNamespace.NONE
-                : new CallerNamespace(provenKey(verifier.get()).map(MembersProto.Key::getMember));
+        return new CallerNamespace(
+                provenKey(verifier.get()).map(MembersProto.Key::getMember),
+                verifier.get().genesis().development());
     }
 
     /**

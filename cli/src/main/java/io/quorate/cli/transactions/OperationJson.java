@@ -61,20 +61,24 @@ public final class OperationJson {
     private Operation operation(String kind) {
         return switch (kind) {
             case "registerInstance" -> new QuorumOperation.RegisterInstance(fullName("instanceId"));
-            case "openDecision" -> new QuorumOperation.OpenDecision(fullName("decision"), rules());
+            case "openDecision" -> new QuorumOperation.OpenDecision(own.completeTopic(text("decision")), rules());
             case "castVote" ->
-                new QuorumOperation.CastVote(fullName("instanceId"), fullName("decision"), text("value"), total());
+                new QuorumOperation.CastVote(
+                        fullName("instanceId"), own.completeTopic(text("decision")), text("value"), total());
             case "commitBallot" ->
                 new QuorumOperation.CommitBallot(
-                        fullName("instanceId"), fullName("decision"), Hash.of(hex("commitment")));
+                        fullName("instanceId"), own.completeTopic(text("decision")), Hash.of(hex("commitment")));
             case "revealBallot" ->
                 new QuorumOperation.RevealBallot(
-                        fullName("instanceId"), fullName("decision"), text("value"), Bytes.of(hex("nonce")));
+                        fullName("instanceId"),
+                        own.completeTopic(text("decision")),
+                        text("value"),
+                        Bytes.of(hex("nonce")));
             case "putValue" -> new KvOperation.PutValue(fullName("key"), utf8(text("value")), expected());
             case "deleteValue" ->
                 new KvOperation.DeleteValue(
                         fullName("key"), optionalText("expected").map(OperationJson::utf8));
-            case "pruneDecision" -> new QuorumOperation.PruneDecision(fullName("decision"));
+            case "pruneDecision" -> new QuorumOperation.PruneDecision(own.completeTopic(text("decision")));
             default ->
                 throw OperatorException.usage(
                         "unknown operation \"" + kind + "\": expected one of " + String.join(", ", KINDS));

@@ -113,45 +113,30 @@ public final class ValidatorCommand {
             @Mixin AccountOptions keys,
             @Mixin SchemeOption scheme,
             @Option(
-                            names = "--name",
-                            paramLabel = "NAME",
-                            description =
-                                    "The validator's name, on an open development chain. Default: that of the member.")
-                    Optional<String> name,
-            @Option(
                             names = "--proof",
                             paramLabel = "FILE",
                             description = "Join with a key at a signer: a file from quorate signer prove-join.")
                     Optional<Path> proofFile)
             throws InterruptedException {
         AccountClient operator = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
-        Optional<MemberLine> member = memberOf(operator);
-        String shown = name.or(() -> member.map(MemberLine::name))
-                .orElseThrow(
-                        () -> OperatorException.failure(
-                                "the operator key "
-                                        + operator.account().publicKey().address()
-                                        + " is not an active key of a member: see quorate member list. On an open development chain, pass --name"));
-        PublicKey account = accountOf(operator, member);
+        MemberLine member = memberOf(operator);
+        PublicKey account = member.account();
         ChainId chain = operator.chain();
         SignerProofFile proof = proofFile
                 .map(SignerProofFile::read)
                 .orElseGet(() -> SignerProofFile.toJoin(keys.validator(terminal, scheme.scheme()), chain, account));
-        Operation join = OperatorException.check(
-                "--name " + shown + ": ", () -> new StakingOperation.Join(shown, proof.key(), proof.proof()));
+        Operation join =
+                OperatorException.check("", () -> new StakingOperation.Join(member.name(), proof.key(), proof.proof()));
         return printPending(node, operator, account, join, "the validator is active");
     }
 
-    private static Optional<MemberLine> memberOf(AccountClient operator) throws InterruptedException {
+    private static MemberLine memberOf(AccountClient operator) throws InterruptedException {
         return new GovernanceClient(operator.client())
                 .findMember(operator.account().publicKey())
-                .map(MemberDetails::member);
-    }
-
-    /** An operator key acts for its member's account, and a guest's key for its own. */
-    private static PublicKey accountOf(AccountClient operator, Optional<MemberLine> member) {
-        return member.map(MemberLine::account)
-                .orElse(operator.account().publicKey().address());
+                .map(MemberDetails::member)
+                .orElseThrow(() -> OperatorException.failure(
+                        "the operator key " + operator.account().publicKey().address()
+                                + " is not an active key of a member: see quorate member list"));
     }
 
     @Command(
@@ -172,7 +157,7 @@ public final class ValidatorCommand {
         return printPending(
                 node,
                 account,
-                accountOf(account, memberOf(account)),
+                memberOf(account).account(),
                 new StakingOperation.Unjail(),
                 "the validator is active again");
     }

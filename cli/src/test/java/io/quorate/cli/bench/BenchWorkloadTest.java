@@ -16,6 +16,7 @@ import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +25,13 @@ class BenchWorkloadTest {
 
     private static BenchWorkload workload(int valueBytes, int operations, int senders) {
         return new BenchWorkload(
-                new Shape(valueBytes, operations, 700, SignatureSchemes.ed25519()),
+                new Shape(valueBytes, operations, 700),
                 CHAIN,
                 () -> new BlockTime(1_234),
-                Stream.generate(() -> BenchSender.guest(SignatureSchemes.ed25519(), new SecureRandom()))
+                Stream.generate(() -> new BenchSender(
+                                SignatureSchemes.ed25519()
+                                        .signer(SignatureSchemes.ed25519().generateSeed(new SecureRandom())),
+                                "acme/bench/" + UUID.randomUUID() + "/"))
                         .limit(senders)
                         .toList(),
                 new SecureRandom());

@@ -116,7 +116,14 @@ final class FakeRpcServer implements AutoCloseable {
                         PartialAnswers.complete(
                                 Json.object().set("summary", Json.object().put("chainId", chain)), State.class));
             case "system.identity" ->
-                answer.set("result", PartialAnswers.complete(Json.object().put("access", "OPEN"), Identity.class));
+                answer.set(
+                        "result",
+                        PartialAnswers.complete(
+                                Json.object()
+                                        .put("development", true)
+                                        .put("operator", true)
+                                        .put("member", "alice"),
+                                Identity.class));
             case "chain.head" ->
                 answer.set("result", PartialAnswers.complete(Json.object().put("timeMillis", 1_000), Head.class));
             case "tx.submit" -> {

@@ -61,6 +61,16 @@ public enum DevelopmentKeys {
         return key(KeyPurpose.INSTANCE, votes.newest());
     }
 
+    /** The owner key on chains that vote with Ed25519. Its address names the member's account. */
+    public KeyEntry owner() {
+        return key(KeyPurpose.OWNER);
+    }
+
+    /** The owner key on chains that vote with this scheme. */
+    public KeyEntry owner(SignatureScheme votes) {
+        return key(KeyPurpose.OWNER, votes.newest());
+    }
+
     public KeyEntry key(KeyPurpose purpose) {
         return key(purpose, SignatureSchemes.ed25519());
     }
@@ -88,7 +98,8 @@ public enum DevelopmentKeys {
     private static Set<PublicKey> publicKeys(SignatureScheme votes) {
         return Stream.of(values())
                 .flatMap(keys -> Stream.concat(
-                        votes.members().stream().flatMap(one -> Stream.of(keys.validator(one), keys.account(one))),
+                        votes.members().stream()
+                                .flatMap(one -> Stream.of(keys.validator(one), keys.account(one), keys.owner(one))),
                         Arrays.stream(KeyPurpose.values()).map(keys::key)))
                 .map(entry -> entry.publicKey().address())
                 .collect(Collectors.toUnmodifiableSet());

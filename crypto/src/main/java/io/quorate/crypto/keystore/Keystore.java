@@ -39,12 +39,12 @@ public final class Keystore {
 
     /** Opens a directory. Creates it, accessible to its owner only, if it does not exist. */
     public static Keystore open(Path directory) {
-        return open(directory, ScryptCost.DEFAULT);
+        return open(directory, ScryptCost.ofNewFiles());
     }
 
     /** Opens a directory that is created only with its first key, and so may lie on a read-only mount. */
     public static Keystore openLazily(Path directory) {
-        return new Keystore(directory, ScryptCost.DEFAULT);
+        return new Keystore(directory, ScryptCost.ofNewFiles());
     }
 
     /** Opens a directory and uses this scrypt cost for the keys that are stored from now on. */

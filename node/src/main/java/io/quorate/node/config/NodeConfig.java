@@ -9,7 +9,6 @@ import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.SyncConfig;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.net.InetAddress;
@@ -201,14 +200,14 @@ public record NodeConfig(
         Genesis genesis = Chains.load(settings.get(Setting.CHAIN));
         Identity identity = identity(settings, genesis, () -> standardPath(genesis, environment), problems);
         Network network = new Network(
-                new InetSocketAddress(settings.get(Setting.LISTEN_ADDR), settings.get(Setting.PORT)),
+                new InetSocketAddress(listenAddress(settings, identity), settings.get(Setting.PORT)),
                 settings.get(Setting.PUBLIC_ADDR),
                 settings.get(Setting.BOOTNODES),
                 settings.get(Setting.RESERVED_NODES),
                 settings.get(Setting.RESERVED_ONLY),
                 settings.get(Setting.MDNS),
-                settings.find(Setting.PEERS).orElse(genesis.access() == Access.OPEN ? Peers.OPEN : Peers.MEMBERS));
-        if (network.peers() == Peers.OPEN && identity.validator() && genesis.access() == Access.MEMBERS) {
+                settings.get(Setting.PEERS));
+        if (network.peers() == Peers.OPEN && identity.validator()) {
             problems.add(settings.origin(Setting.PEERS)
                     + ": a validator accepts only members' nodes: serve the public from a full node with --peers open");
         }
@@ -286,7 +285,17 @@ public record NodeConfig(
         if (name.length() > 64) {
             problems.add(settings.origin(Setting.NAME) + ": a name has at most 64 characters");
         }
-        return new Identity(name, keys, validator, settings.find(Setting.PASSPHRASE_FILE), owners(settings, problems));
+        List<PublicKey> owners = new ArrayList<>(owners(settings, problems));
+        keys.ifPresent(known ->
+                owners.add(known.owner(Chains.votes(genesis)).publicKey().address()));
+        return new Identity(name, keys, validator, settings.find(Setting.PASSPHRASE_FILE), List.copyOf(owners));
+    }
+
+    /** Everybody knows the development keys, so a node that uses them keeps other machines out by default. */
+    private static InetAddress listenAddress(Settings settings, Identity identity) {
+        String byDefault = identity.development().isPresent() ? "127.0.0.1" : "0.0.0.0";
+        return settings.find(Setting.LISTEN_ADDR)
+                .orElseGet(() -> SettingTypes.ADDRESS.reader().apply(byDefault));
     }
 
     private static Optional<Multiaddr> signer(Settings settings, Identity identity, List<String> problems) {

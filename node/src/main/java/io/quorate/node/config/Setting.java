@@ -89,8 +89,11 @@ public record Setting<T>(
             "FILE",
             SettingTypes.PATH,
             "File with the keystore's passphrase in its first line; or set QUORATE_PASSPHRASE.");
-    static final Setting<InetAddress> LISTEN_ADDR =
-            of("listen-addr", "IP", SettingTypes.ADDRESS, "0.0.0.0", "The listen address for peer connections.");
+    static final Setting<InetAddress> LISTEN_ADDR = of(
+            "listen-addr",
+            "IP",
+            SettingTypes.ADDRESS,
+            "The listen address for peer connections. Default: 0.0.0.0; with development keys, 127.0.0.1.");
     static final Setting<Integer> PORT =
             of("port", "PORT", SettingTypes.PORT, "30333", "The listen port for peer connections.");
     static final Setting<List<String>> PUBLIC_ADDR = list(
@@ -110,8 +113,8 @@ public record Setting<T>(
             "peers",
             "members|open",
             SettingTypes.PEERS,
-            "Who may connect: members' nodes, bootnodes and reserved nodes, or everybody. Default: members, unless the"
-                    + " chain is open.");
+            "members",
+            "Who may connect: members' nodes, bootnodes and reserved nodes, or everybody.");
     static final Setting<Boolean> RESERVED_ONLY = flag("reserved-only", "Connect only to reserved nodes.");
     static final Setting<Integer> HALT_HEIGHT = of(
             "halt-height",

@@ -6,7 +6,7 @@ import java.util.List;
 public final class IsolationText {
     private IsolationText() {}
 
-    /** What the validator observed. The submitter is {@code member NAME} or {@code guest ADDRESS}. */
+    /** What the validator observed. The submitter is {@code member NAME}. */
     public static String problem(String submitter, List<String> modules) {
         return "this validator delays the transactions of " + submitter
                 + ": the other validators repeatedly rejected blocks with its " + calls(modules)

@@ -8,7 +8,6 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StateSnapshot;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockHeader;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,10 +41,7 @@ final class PeerAdmission {
     }
 
     private static Mode mode(NodeConfig config) {
-        if (config.network().peers() == NodeConfig.Peers.MEMBERS) {
-            return Mode.CLOSED;
-        }
-        return config.genesis().access() == Access.OPEN ? Mode.OPEN_CHAIN : Mode.OPEN_NODE;
+        return config.network().peers() == NodeConfig.Peers.MEMBERS ? Mode.CLOSED : Mode.OPEN_NODE;
     }
 
     /** Call before the network starts, and then about once a second. */

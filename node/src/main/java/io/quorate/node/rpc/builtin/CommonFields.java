@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.chain.module.Names;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
@@ -8,10 +9,10 @@ import io.quorate.node.rpc.methods.CallerNames;
 /** Descriptions and checks of parameters that several methods have. */
 final class CommonFields {
     static final String INSTANCE =
-            "the instance: MEMBER/NAME, or NAME (1 to 64 of A-Z a-z 0-9 . _ -) for this node's member or, on an open chain, a guest";
+            "the instance: MEMBER/NAME, or NAME (1 to 64 of A-Z a-z 0-9 . _ -) for this node's member";
     static final int MAX_INSTANCE = QuorumOperation.MAX_INSTANCE_ID_CHARACTERS;
     static final String DECISION =
-            "the decision's topic: MEMBER/NAME, or NAME for this node's member; 1 to 128 characters in all";
+            "the decision's topic: MEMBER/NAME, or NAME for this node's member (on a development chain, NAME is shared by all members); 1 to 128 characters in all";
     static final String VALUE = "what the instance votes for: 1 to 4096 bytes of UTF-8";
 
     private CommonFields() {}
@@ -19,7 +20,7 @@ final class CommonFields {
     /** Completes the instance and checks it alone, so that the error of an invalid operation names the right parameter. */
     static String instance(CallerNames names, String given) throws RpcException {
         String instance = names.require("instanceId", given);
-        var unused = Arguments.valid("instanceId", () -> new QuorumOperation.RegisterInstance(instance));
+        var unused = Arguments.valid("instanceId", () -> Names.requireFull("an instance", instance));
         return instance;
     }
 }

@@ -139,7 +139,7 @@ final class DecisionMethods {
                 grouped || quorum == QuorumKind.GROUPS ? "quorum" : "weighting",
                 () -> new DecisionRules(electorate, quorum, weighting, ballot));
         // Checks one parameter at a time, so that the error names the right one.
-        String topic = names.require("decision", opening.decision());
+        String topic = names.requireTopic(opening.decision());
         var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
         Operation operation = Arguments.valid("instances", () -> new QuorumOperation.OpenDecision(topic, rules));
         return calls.send(account, operation, done -> done).thenCompose(sent -> changed(topic, sent, call.caller()));
@@ -202,7 +202,7 @@ final class DecisionMethods {
             Arguments call)
             throws RpcException {
         String instance = CommonFields.instance(names, instanceId);
-        String topic = names.require("decision", decision);
+        String topic = names.requireTopic(decision);
         Operation operation =
                 Arguments.valid("decision", () -> new QuorumOperation.CommitBallot(instance, topic, commitment));
         return calls.send(instances.prepare(instance, operation), done -> done)
@@ -232,7 +232,7 @@ final class DecisionMethods {
             throws RpcException {
         // Checks one parameter at a time, so that the error names the right one.
         String instance = CommonFields.instance(names, instanceId);
-        String topic = names.require("decision", decision);
+        String topic = names.requireTopic(decision);
         var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
         Operation operation =
                 Arguments.valid("value", () -> new QuorumOperation.RevealBallot(instance, topic, value, nonce));

@@ -25,7 +25,7 @@ record IdentityMethods(NodeService node, PublicKey operator) {
                 : sender.active().map(Sender.Active::member);
         Optional<MembersProto.Key> key = sender.active().map(Sender.Active::key);
         return new Identity(
-                node.genesis().access(),
+                node.genesis().development(),
                 sender.address(),
                 member.map(Member::getName),
                 member.map(found -> Members.key(found.getOwner())),

@@ -1,10 +1,8 @@
 package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.LedgerQueries;
 import io.quorate.modules.quorum.QuorumFailures;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -20,9 +18,8 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
      * @throws RpcException if the node has no such key
      */
     SignedCalls.Ready prepare(String instance, Operation operation) throws RpcException {
-        Optional<MemberInstance> ofMember = Names.member(instance)
-                .flatMap(member -> MemberInstance.find(node.blocks().state(), instance));
-        if (ofMember.filter(MemberInstance::revoked).isPresent()) {
+        Optional<MemberInstance> registered = MemberInstance.find(node.blocks().state(), instance);
+        if (registered.filter(MemberInstance::revoked).isPresent()) {
             throw RpcError.of(
                             ErrorCode.NO_INSTANCE_KEY,
                             "the key of instance \"" + instance
@@ -30,14 +27,11 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
                     .with("code", QuorumFailures.INSTANCE_REVOKED.code())
                     .asException();
         }
-        Optional<Signer> key = Names.member(instance).isPresent()
-                ? ofMember.flatMap(found -> keys.find(instance, found.key()))
-                : keys.find(instance);
+        Optional<Signer> key = registered.flatMap(found -> keys.find(instance, found.key()));
         if (key.isPresent()) {
             return new SignedCalls.Ready(Optional.of(instance), key.get(), operation);
         }
-        boolean elsewhere = ofMember.isPresent()
-                || new LedgerQueries(node.blocks().state()).instance(instance).isPresent();
+        boolean elsewhere = registered.isPresent();
         throw RpcError.of(
                         ErrorCode.NO_INSTANCE_KEY,
                         elsewhere

@@ -16,14 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The keys that the node signs with for its callers: those of the instances registered here, and the node's
- * operator key. A guest's key is stored under the instance's id. A member's instance may get new keys, so the name of each
- * also has a hash of the key, and the chain says which one counts. Thread-safe.
+ * operator key. An instance may get new keys, so the name of each key file also has a hash of the key, and the chain
+ * says which one counts. Thread-safe.
  */
 public final class InstanceKeys {
     private static final int LOCKS = 64;
@@ -40,11 +39,11 @@ public final class InstanceKeys {
     private final SecureRandom random = new SecureRandom();
     private final Map<String, Signer> loaded = new ConcurrentHashMap<>();
 
-    /** The key that was last created for a member's instance, so that the retry of a registration creates no further one. */
+    /** The key that was last created for an instance, so that the retry of a registration creates no further one. */
     private final Map<String, Signer> latest = new ConcurrentHashMap<>();
 
     private final AtomicInteger stored;
-    /** Locks striped by instance id: decrypting a key file is slow and should not block the keys of other instances. */
+    /** Locks striped by the name of the instance or file: decrypting a key file is slow and should not block the keys of other instances. */
     private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
 
     /**
@@ -72,28 +71,23 @@ public final class InstanceKeys {
     }
 
     /**
-     * The key of a guest's instance, if this node has it.
+     * This key of an instance, if this node has it.
      *
      * @throws KeystoreException if the file cannot be read
      */
-    Optional<Signer> find(String instance) {
-        Optional<Signer> known = Optional.ofNullable(loaded.get(instance));
-        return known.isPresent() ? known : read(instance);
-    }
-
-    /** This key of a member's instance, if this node has it. */
     Optional<Signer> find(String instance, PublicKey key) {
-        return find(fileName(instance, key));
+        String file = fileName(instance, key);
+        return Optional.ofNullable(loaded.get(file)).or(() -> read(file));
     }
 
-    private static String fileName(String instance, PublicKey key) {
+    static String fileName(String instance, PublicKey key) {
         String name = Names.local(instance);
         return name.substring(0, Math.min(name.length(), NAME_CHARACTERS)) + "."
                 + Sha256.hash(key.address().toBytes()).toHex().substring(0, HASH_DIGITS);
     }
 
     /**
-     * A durably stored key for a member's instance that the chain does not know yet. Empty if the maximum number of keys is reached.
+     * A durably stored key for an instance that the chain does not know yet. Empty if the maximum number of keys is reached.
      *
      * @throws KeystoreException if the file cannot be written
      */
@@ -101,47 +95,35 @@ public final class InstanceKeys {
         synchronized (lockOf(instance)) {
             Optional<Signer> key = Optional.ofNullable(latest.get(instance))
                     .filter(signer -> isUnknown.test(signer.publicKey()))
-                    .or(() -> create(created -> fileName(instance, created)));
+                    .or(() -> create(instance));
             key.ifPresent(signer -> latest.put(instance, signer));
             return key;
         }
     }
 
-    private Optional<Signer> read(String instance) {
-        synchronized (lockOf(instance)) {
-            Optional<Signer> known = Optional.ofNullable(loaded.get(instance));
+    private Optional<Signer> read(String file) {
+        synchronized (lockOf(file)) {
+            Optional<Signer> known = Optional.ofNullable(loaded.get(file));
             if (known.isPresent()) {
                 return known;
             }
-            Optional<Signer> read = keystore.load(instance, passphrase).map(KeyEntry::signer);
-            read.ifPresent(signer -> loaded.put(instance, signer));
+            Optional<Signer> read = keystore.load(file, passphrase).map(KeyEntry::signer);
+            read.ifPresent(signer -> loaded.put(file, signer));
             return read;
         }
     }
 
-    private Object lockOf(String instance) {
-        return locks.get(Math.floorMod(instance.hashCode(), LOCKS));
+    private Object lockOf(String name) {
+        return locks.get(Math.floorMod(name.hashCode(), LOCKS));
     }
 
-    /**
-     * The key of a guest's instance, created and durably stored if there is none. Empty if the maximum number of keys is reached.
-     *
-     * @throws KeystoreException if the file cannot be read or written
-     */
-    Optional<Signer> findOrCreate(String instance) {
-        synchronized (lockOf(instance)) {
-            Optional<Signer> existing = find(instance);
-            return existing.isPresent() ? existing : create(key -> instance);
-        }
-    }
-
-    private Optional<Signer> create(Function<PublicKey, String> naming) {
+    private Optional<Signer> create(String instance) {
         if (stored.incrementAndGet() > limit) {
             stored.decrementAndGet();
             return Optional.empty();
         }
         KeyEntry entry = KeyEntry.generate(KeyPurpose.INSTANCE, scheme, random);
-        String name = naming.apply(entry.publicKey());
+        String name = fileName(instance, entry.publicKey());
         try {
             keystore.store(name, entry, passphrase);
         } catch (KeystoreException e) {

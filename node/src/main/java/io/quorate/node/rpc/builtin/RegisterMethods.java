@@ -6,14 +6,8 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.LedgerAnswers.Registered;
 import io.quorate.api.rpc.LedgerAnswers.Revoked;
 import io.quorate.chain.governance.InstanceKeyRules;
-import io.quorate.chain.module.Names;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.LedgerQueries;
-import io.quorate.modules.LedgerQueries.InstanceView;
 import io.quorate.modules.quorum.QuorumFailures;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
 import io.quorate.node.rpc.Arguments;
@@ -23,7 +17,6 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.CallerNames;
-import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
@@ -34,25 +27,17 @@ import java.util.concurrent.CompletableFuture;
 
 /** The methods {@code system.register} and {@code system.revoke}. */
 final class RegisterMethods {
-    private final NodeService node;
-    private final StateReads reads;
-    private final InstanceKeys keys;
-    private final SignedCalls calls;
     private final CallerNames names;
     private final MemberInstances members;
 
     RegisterMethods(NodeService node, StateReads reads, InstanceKeys keys, SignedCalls calls, CallerNames names) {
-        this.node = node;
-        this.reads = reads;
-        this.keys = keys;
-        this.calls = calls;
         this.names = names;
         this.members = new MemberInstances(node, reads, keys, calls);
     }
 
     @RpcFunction(value = "system.register", errors = ErrorCode.STALE, signed = true, scope = Scope.ADMIN)
     @Doc("Registers an instance under a key that this node creates for it, or under publicKey. This node's operator key"
-            + " signs for a member's instance. Idempotent without newKey.")
+            + " signs. Idempotent without newKey.")
     CompletableFuture<RpcAnswer<Registered>> register(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
             @Doc(
@@ -69,20 +54,12 @@ final class RegisterMethods {
             throw Arguments.invalid(
                     proof.isPresent() ? "publicKey" : "proof", "is missing: publicKey and proof go together");
         }
-        if (Names.member(name).isPresent()) {
-            return members.register(
-                    name,
-                    publicKey.map(key -> new MemberInstances.OwnKey(key, proof.orElseThrow())),
-                    prefixes.map(all -> all.stream().map(Prefix::text).toList()),
-                    newKey.orElse(false),
-                    call.caller());
-        }
-        if (prefixes.isPresent() || publicKey.isPresent() || newKey.orElse(false)) {
-            throw Arguments.invalid(
-                    "instanceId",
-                    "must be MEMBER/NAME with prefixes, publicKey or newKey: a guest's instance has none");
-        }
-        return registerGuest(name, call);
+        return members.register(
+                name,
+                publicKey.map(key -> new MemberInstances.OwnKey(key, proof.orElseThrow())),
+                prefixes.map(all -> all.stream().map(Prefix::text).toList()),
+                newKey.orElse(false),
+                call.caller());
     }
 
     private record Prefix(
@@ -95,47 +72,7 @@ final class RegisterMethods {
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId)
             throws RpcException {
         String name = CommonFields.instance(names, instanceId);
-        if (Names.member(name).isEmpty()) {
-            throw Arguments.invalid("instanceId", "must be MEMBER/NAME: a guest's instance cannot be revoked");
-        }
         return members.revoke(name);
-    }
-
-    private CompletableFuture<RpcAnswer<Registered>> registerGuest(String instanceId, Arguments call)
-            throws RpcException {
-        Optional<InstanceView> existing = new LedgerQueries(node.blocks().state()).instance(instanceId);
-        Optional<Signer> key = existing.isPresent() ? keys.find(instanceId) : keys.findOrCreate(instanceId);
-        if (existing.isPresent()) {
-            InstanceView known = existing.get();
-            if (key.isEmpty() || !key.get().publicKey().address().equals(known.publicKey())) {
-                throw refused(
-                        QuorumFailures.INSTANCE_TAKEN.code(),
-                        "instance \"" + instanceId + "\" is registered by a key that this node does not have");
-            }
-            // The registration is confirmed only once its block is durable.
-            return reads.read(
-                    ReadOptions.from(known.height()),
-                    call.caller(),
-                    (state, asOf) -> new Registered(
-                            true,
-                            instanceId,
-                            known.publicKey(),
-                            Optional.of(known.height()),
-                            Optional.of(known.transaction())));
-        }
-        requireRunning(node);
-        Signer signer = key.orElseThrow(RegisterMethods::keyLimit);
-        return calls.send(
-                signer,
-                new QuorumOperation.RegisterInstance(instanceId),
-                done -> new Registered(
-                        true,
-                        instanceId,
-                        ((QuorumResult.Registered)
-                                        QuorumResult.decode(done.result().toBytes()))
-                                .publicKey(),
-                        Optional.of(done.height()),
-                        Optional.of(done.id())));
     }
 
     static void requireRunning(NodeService node) throws RpcException {

@@ -61,7 +61,7 @@ final class StateMethods {
             LedgerQueries queries = new LedgerQueries(state);
             Optional<DecisionView> found = Optional.empty();
             if (decision.isPresent()) {
-                found = Optional.of(decision(queries, names.require("decision", decision.get()), asOf.timeMillis()));
+                found = Optional.of(decision(queries, names.requireTopic(decision.get()), asOf.timeMillis()));
             }
             Optional<Instance> instance = Optional.empty();
             if (instanceId.isPresent()) {
@@ -89,24 +89,7 @@ final class StateMethods {
                 .map(DecisionJson.VoteJson::of)
                 .findFirst());
         return MemberInstance.find(state, id)
-                .map(found -> new Instance(
-                        id,
-                        found.key(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(found.prefixes()),
-                        Optional.of(found.revoked()),
-                        vote))
-                .or(() -> new LedgerQueries(state)
-                        .instance(id)
-                        .map(guest -> new Instance(
-                                id,
-                                guest.publicKey(),
-                                Optional.of(guest.height()),
-                                Optional.of(guest.transaction()),
-                                Optional.empty(),
-                                Optional.empty(),
-                                vote)))
+                .map(found -> new Instance(id, found.key(), found.prefixes(), found.revoked(), vote))
                 .orElseThrow(
                         () -> RpcException.notFound("instance \"" + QuotedName.shown(id) + "\" is not registered"));
     }

@@ -95,7 +95,7 @@ final class VoteMethods {
     private Prepared prepare(Ballot ballot) throws RpcException {
         // Checks one parameter at a time, so that the error names the right one.
         String instance = CommonFields.instance(names, ballot.instanceId());
-        String topic = names.require("decision", ballot.decision());
+        String topic = names.requireTopic(ballot.decision());
         var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
         Operation operation = Arguments.valid(
                 "value", () -> new QuorumOperation.CastVote(instance, topic, ballot.value(), ballot.totalInstances()));

@@ -8,7 +8,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.types.Access;
 import java.util.Optional;
 
 /**
@@ -17,7 +16,7 @@ import java.util.Optional;
  * @param operator the key that the node signs with
  */
 public record CallerNames(NodeService node, PublicKey operator) {
-    /** The full name. On an open chain, or on a node of no member, it is the given one. */
+    /** The full name. On a node of no member it is the given one. */
     public String complete(String name) {
         return isShort(name) ? Names.complete(member(), name) : name;
     }
@@ -36,8 +35,23 @@ public record CallerNames(NodeService node, PublicKey operator) {
         return full;
     }
 
-    private boolean isShort(String name) {
-        return node.genesis().access() == Access.MEMBERS && Names.member(name).isEmpty();
+    /** Like {@link #complete}, for the topic of a decision. */
+    public String completeTopic(String topic) {
+        return sharesTopics() ? topic : complete(topic);
+    }
+
+    /** Like {@link #require}, for the topic of a decision in the parameter {@code decision}. */
+    public String requireTopic(String topic) throws RpcException {
+        return sharesTopics() ? topic : require("decision", topic);
+    }
+
+    /** On a development chain, a topic without a slash is stored as it is, and all members share it. */
+    private boolean sharesTopics() {
+        return node.genesis().development();
+    }
+
+    private static boolean isShort(String name) {
+        return Names.member(name).isEmpty();
     }
 
     /** A revoked key still tells which member is meant. */

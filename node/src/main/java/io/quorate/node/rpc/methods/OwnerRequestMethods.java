@@ -23,7 +23,6 @@ import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Rejection;
@@ -92,8 +91,7 @@ final class OwnerRequestMethods {
     private void check(SignedOwnerRequest signed, OwnerRequest request) throws RpcException {
         ReadableState state = node.blocks().state();
         Sender carrier = new Members(state).sender(node.nodeKey().publicKey());
-        boolean isGuest = carrier instanceof Sender.Guest && node.genesis().access() == Access.OPEN;
-        if (carrier.active().isEmpty() && !isGuest) {
+        if (carrier.active().isEmpty()) {
             throw RpcError.of(
                             ErrorCode.TRANSACTION_REFUSED,
                             "this node's key is not an active key of a member, so it cannot carry requests: use another node, of any member")

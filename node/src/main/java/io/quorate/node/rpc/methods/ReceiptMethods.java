@@ -105,7 +105,9 @@ final class ReceiptMethods {
         String kind = key.isPresent() ? table.orElse(LedgerEntries.KEY) : LedgerEntries.DECISION;
         String given = key.or(() -> decision).orElseThrow();
         // Only the built-in modules are known to have keys of the form member/name.
-        String name = table.isPresent() ? given : names.require(kind, given);
+        String name = decision.isPresent()
+                ? names.requireTopic(given)
+                : table.isPresent() ? given : names.require(kind, given);
         var unused = key(kind, name);
         return reads.read(
                 options,

@@ -44,7 +44,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -83,17 +82,17 @@ public final class RpcServer implements AutoCloseable {
         List<RpcMethod> methods = Methods.of(node, keys.account(), new BuiltInRpc(node, keys), workers, config, clocks);
         Feed feed = new Feed(
                 node, config.subscriptions(), clocks.nanos(), node.limits().rate(Resource.SUBSCRIPTION_TIME));
-        UnaryOperator<String> fullName = new CallerNames(node, keys.account().publicKey())::complete;
+        CallerNames names = new CallerNames(node, keys.account().publicKey());
         List<RpcMethod> all = Stream.concat(
                         methods.stream(),
                         Stream.of(
-                                        new SubscriptionMethods(feed, fullName),
-                                        new TokenMethods(config.access().tokens(), fullName, clocks.wall()))
+                                        new SubscriptionMethods(feed, names::completeTopic),
+                                        new TokenMethods(config.access().tokens(), names::complete, clocks.wall()))
                                 .flatMap(RpcFunctions::of))
                 .toList();
         JsonRpc rpc = new JsonRpc(
                 Discovery.withDiscovery(all, BuildInfo.CURRENT.version()),
-                new Permissions(fullName),
+                new Permissions(names::complete),
                 config.calls().batch(),
                 clocks.cpuNanos());
         config.http().sockets().applyTo(node.limits());

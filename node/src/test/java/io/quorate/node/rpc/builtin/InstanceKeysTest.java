@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.KeystoreException;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import java.io.OutputStream;
@@ -33,45 +34,51 @@ class InstanceKeysTest {
                 limit);
     }
 
+    private static Optional<Signer> create(InstanceKeys keys, String instance) {
+        return keys.unregistered(instance, key -> true);
+    }
+
     @Test
     void aKeyIsCreatedOnceAndFoundAgain() {
-        Signer made = keys(10).findOrCreate("a").orElseThrow();
+        InstanceKeys keys = keys(10);
+        PublicKey made = create(keys, "alice/a").orElseThrow().publicKey();
 
-        assertThat(keys(10).find("a").orElseThrow().publicKey()).isEqualTo(made.publicKey());
-        assertThat(keys(10).findOrCreate("a").orElseThrow().publicKey()).isEqualTo(made.publicKey());
-        assertThat(keys(10).find("b")).isEmpty();
+        assertThat(create(keys, "alice/a").map(Signer::publicKey)).contains(made);
+        assertThat(keys(10).find("alice/a", made).map(Signer::publicKey)).contains(made);
+        assertThat(keys(10).find("alice/b", made)).isEmpty();
     }
 
     @Test
     void theNumberOfKeysIsLimited() {
         InstanceKeys two = keys(2);
-        assertThat(two.findOrCreate("a")).isPresent();
-        assertThat(two.findOrCreate("b")).isPresent();
+        assertThat(create(two, "alice/a")).isPresent();
+        assertThat(create(two, "alice/b")).isPresent();
 
-        assertThat(two.findOrCreate("c")).isEmpty();
-        assertThat(two.findOrCreate("a")).isPresent();
-        assertThat(keys(2).findOrCreate("c")).as("existing files are counted").isEmpty();
+        assertThat(create(two, "alice/c")).isEmpty();
+        assertThat(create(two, "alice/a")).isPresent();
+        assertThat(create(keys(2), "alice/c")).as("existing files are counted").isEmpty();
     }
 
     /** Decrypting a key file is slow. A named pipe in its place blocks the reader until the test ends it. */
     @Test
     void readingOneKeyDoesNotBlockOthers() throws Exception {
         InstanceKeys keys = keys(10);
-        Signer quick = keys.findOrCreate("quick").orElseThrow();
-        Path pipe = directory.resolve("slow.json");
+        Signer quick = create(keys, "alice/quick").orElseThrow();
+        Path pipe = directory.resolve(InstanceKeys.fileName("alice/slow", quick.publicKey()) + ".json");
         Process mkfifo = new ProcessBuilder("mkfifo", "-m", "600", pipe.toString()).start();
         assertThat(mkfifo.waitFor()).isZero();
         ExecutorService threads = Executors.newFixedThreadPool(3);
         try {
-            CompletableFuture<Optional<Signer>> slow = CompletableFuture.supplyAsync(() -> keys.find("slow"), threads);
+            CompletableFuture<Optional<Signer>> slow =
+                    CompletableFuture.supplyAsync(() -> keys.find("alice/slow", quick.publicKey()), threads);
             // Opening blocks until the other end is read.
             try (OutputStream out = Files.newOutputStream(pipe)) {
                 CompletableFuture<Optional<Signer>> found =
-                        CompletableFuture.supplyAsync(() -> keys.find("quick"), threads);
+                        CompletableFuture.supplyAsync(() -> keys.find("alice/quick", quick.publicKey()), threads);
                 assertThat(found.get(1, TimeUnit.MINUTES).map(Signer::publicKey))
                         .contains(quick.publicKey());
                 CompletableFuture<Optional<Signer>> made =
-                        CompletableFuture.supplyAsync(() -> keys.findOrCreate("new"), threads);
+                        CompletableFuture.supplyAsync(() -> create(keys, "alice/new"), threads);
                 assertThat(made.get(1, TimeUnit.MINUTES)).isPresent();
                 assertThat(slow).isNotDone();
                 out.write('{');

@@ -2,8 +2,6 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +9,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that each {@code package-info.java} names only classes that exist. */
@@ -31,19 +28,10 @@ class PackagePagesTest {
             "IdleStateHandler",
             "IllegalArgumentException");
 
-    private static final List<Path> SOURCES = sources();
-
-    private static List<Path> sources() {
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
-            return files.filter(file -> file.toString().matches(".*/src/(main|test)/java/.*\\.java"))
-                    .toList();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
+    private static final List<Path> SOURCES = SourceTree.files(".*/src/(main|test)/java/.*\\.java");
 
     @Test
-    void packagePagesNameOnlyClassesThatExist() throws IOException {
+    void packagePagesNameOnlyClassesThatExist() {
         Set<String> classes = SOURCES.stream()
                 .map(file -> file.getFileName().toString().replace(".java", ""))
                 .collect(Collectors.toSet());
@@ -52,7 +40,7 @@ class PackagePagesTest {
         for (Path file : SOURCES) {
             if (file.endsWith("package-info.java")) {
                 pages++;
-                String page = Files.readString(file);
+                String page = SourceTree.read(file);
                 String text = page.substring(0, page.lastIndexOf("*/") + 2);
                 for (Pattern pattern : List.of(CLASS, CODE)) {
                     for (Matcher found = pattern.matcher(text); found.find(); ) {
@@ -70,8 +58,8 @@ class PackagePagesTest {
 
     /** The two pictures in docs/internals/architecture.md name each step by its class. */
     @Test
-    void thePathsThroughTheCodeNameClassesThatExist() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "internals/architecture.md"));
+    void thePathsThroughTheCodeNameClassesThatExist() {
+        String page = SourceTree.read(Path.of("docs/internals/architecture.md"));
         String paths = page.substring(page.indexOf("## Two paths"), page.indexOf("## Threads"));
         List<String> steps = Pattern.compile("(?m)^ ([A-Z]\\w+)  ")
                 .matcher(paths)

@@ -39,21 +39,28 @@ import java.util.stream.Stream;
  * A typed client for a node's RPC: submits transactions and fetches receipts that prove their outcome. Thread-safe.
  * Calls block until the node answers or the connection's timeout expires.
  *
+ * <p>This example votes as the instance {@code MEMBER/program}, which its member has registered with the prefix {@code
+ * deploy}. The arguments are the node's URL, the genesis file, the directory with the instance's key, and the member's name.
+ *
  * <pre>{@code
- * QuorateClient client = QuorateClient.at(arguments[0]);
+ * Optional<String> token = Optional.ofNullable(System.getenv("QUORATE_RPC_TOKEN"));
+ * QuorateClient client = new QuorateClient(new RpcConnection(arguments[0], Duration.ofSeconds(15), token));
  * Genesis genesis = GenesisFormat.read(Path.of(arguments[1]));
  *
- * SignatureScheme ed25519 = SignatureSchemes.ed25519();
- * Signer signer = ed25519.signer(ed25519.generateSeed(new SecureRandom()));
+ * Optional<Passphrase> passphrase =
+ *         Optional.ofNullable(System.getenv("QUORATE_PASSPHRASE")).map(text -> Passphrase.of(text.toCharArray()));
+ * Keystore keystore = Keystore.open(Path.of(arguments[2]));
+ * Signer signer = keystore.load("program", passphrase).orElseThrow().signer();
  *
+ * String instance = arguments[3] + "/program";
+ * String topic = arguments[3] + "/deploy";
  * Transaction transaction = new TransactionBuilder(genesis.chain(), client.expiry(Duration.ofMinutes(2)))
- *         .add(new QuorumOperation.RegisterInstance("program-1"))
- *         .add(new QuorumOperation.CastVote("program-1", "deploy", "yes", Optional.of(1)))
+ *         .add(new QuorumOperation.CastVote(instance, topic, "yes", Optional.of(1)))
  *         .sign(signer);
  * Submission submission = client.submit(transaction, Duration.ofSeconds(30));
  *
  * OfflineVerifier verifier = new OfflineVerifier(genesis);
- * Receipt receipt = client.receipt(new About.Decision("deploy"), Optional.empty());
+ * Receipt receipt = client.receipt(new About.Decision(topic), Optional.empty());
  * Outcome outcome = verifier.verify(receipt, Optional.empty());
  * }</pre>
  *

@@ -60,10 +60,6 @@ final class BrowserScript implements AutoCloseable {
     }
 
     /** Starts a script on a node's dashboard, with a new browser profile. */
-    static BrowserScript start(Path directory, String script, Member node, String... more) throws IOException {
-        return start(directory, script, "http://127.0.0.1:" + node.rpc() + "/", more);
-    }
-
     static BrowserScript start(Path directory, String script, String url, String... more) throws IOException {
         Path chromium = Programs.require("chromium", "apt-get install --no-install-recommends chromium");
         Path runner = Programs.require("node", "apt-get install nodejs");

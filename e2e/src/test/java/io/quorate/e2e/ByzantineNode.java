@@ -1,6 +1,7 @@
 package io.quorate.e2e;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -15,9 +16,11 @@ import io.quorate.network.p2p.PeerInfo;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.connection.MessageCodec;
 import io.quorate.network.p2p.identity.Identity;
-import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.transport.Clocks;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestMember;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.core.CertifiedSubjects;
 import io.quorate.node.runtime.core.Inbox;
@@ -60,8 +63,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -71,13 +75,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A program for tests: a Byzantine validator in a real network. It runs an honest replica with a real key and
- * transport, and distorts its messages with a behaviour from the simulator. It ends when its standard input ends.
- *
- * <p>Arguments: behaviours (the simulator's, {@code flood}, {@code push}, {@code occupy-verifiers} or {@code repeat}; {@code a+b} combines them),
- * development name, chain, port, directory, bootnodes.
+ * A Byzantine validator among the real nodes of an {@link InProcessCluster}. It runs an honest replica with a real key and
+ * transport, and distorts its messages with behaviours: those of the simulator, {@code flood}, {@code push}, {@code repeat}
+ * and {@code occupy-verifiers}.
  */
-public final class ByzantineNode implements Network {
+final class ByzantineNode implements Network, AutoCloseable {
     private static final int JOURNAL_IS_FULL_AT = 1_000;
     private static final long TICK_MILLIS = 100;
     private static final PeerId NOBODY = new PeerId("nobody");
@@ -88,14 +90,15 @@ public final class ByzantineNode implements Network {
     private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor();
     private final Published published = new Published();
     private final PeerNetwork network;
+    private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
-    private Adversary character(String label, ChainId chain, Signer signer) {
+    private Adversary character(String label, ChainId chain, Signer signer, Signer account) {
         return switch (label) {
             case "flood" -> new Flooder();
             case "push" -> new Pusher();
             case "repeat" -> new Repeater();
-            case "occupy-verifiers" -> new Occupier(new VerifierAttack(chain, signer));
-            case "twins" -> throw new IllegalArgumentException("twins are two machines: start this program twice");
+            case "occupy-verifiers" -> new Occupier(new VerifierAttack(chain, signer, account));
+            case "twins" -> throw new IllegalArgumentException("twins are two machines: start two nodes");
             default ->
                 Adversaries.of(BehaviorKind.ofLabel(label)
                         .orElseThrow(() -> new IllegalArgumentException("no character is called " + label)));
@@ -186,36 +189,63 @@ public final class ByzantineNode implements Network {
         this.byzantineBehavior = new ByzantineBehavior(
                 byzantine,
                 Stream.of(characters.split("\\+", -1))
-                        .map(label -> character(label, genesis.chain(), signer))
+                        .map(label -> character(label, genesis.chain(), signer, account))
                         .toList());
     }
 
-    /** Runs the node until standard input ends. */
-    public static void main(String[] arguments) throws Exception {
-        DevelopmentKeys keys = DevelopmentKeys.byName(arguments[1]).orElseThrow();
-        Genesis genesis = Chains.load(arguments[2]);
-        Signer signer = keys.validator(Chains.votes(genesis)).signer();
-        PeerNetwork network = network(genesis, keys, signer, arguments);
-        new ByzantineNode(arguments[0], genesis, signer, keys.account().signer(), network).run(genesis, signer);
-        while (System.in.read() >= 0) {
-            // the parent process sends nothing, and closes the stream to stop this program
-        }
-        Runtime.getRuntime().halt(0);
+    /**
+     * Starts the node of a founder that is absent from the cluster.
+     *
+     * @param characters the names of its behaviours, separated by {@code +}
+     */
+    static ByzantineNode start(InProcessCluster cluster, String member, String characters) throws IOException {
+        TestMember keys = cluster.keys(member);
+        return start(cluster, member, keys.nodes().get(0), keys.consensus(), keys.operator(), characters);
     }
 
-    private static PeerNetwork network(Genesis genesis, DevelopmentKeys keys, Signer signer, String[] arguments)
+    /** Starts the node of a founder of a development chain. */
+    static ByzantineNode start(InProcessCluster cluster, DevelopmentKeys keys, String characters) throws IOException {
+        SignatureScheme votes = Chains.votes(cluster.genesis());
+        return start(cluster, keys.id(), keys.node(), keys.validator(votes), keys.account(votes), characters);
+    }
+
+    private static ByzantineNode start(
+            InProcessCluster cluster,
+            String name,
+            KeyEntry node,
+            KeyEntry consensus,
+            KeyEntry operator,
+            String characters)
             throws IOException {
+        Genesis genesis = cluster.genesis();
         SignatureScheme scheme = Chains.votes(genesis);
-        Path directory = Files.createDirectories(Path.of(arguments[4]));
-        return new PeerNetwork(
-                new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, Optional.of(signer)),
-                NetworkConfig.listeningOn(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[3])))
-                        .withBootnodes(List.of(Multiaddr.parse(arguments[5])))
-                        .withName(keys.id())
-                        .withDirectory(directory.resolve("net")),
+        Signer signer = consensus.signer();
+        PeerNetwork network = new PeerNetwork(
+                new Identity(NodeKey.of(node.seed()), genesis.chain(), scheme, Optional.of(signer)),
+                NetworkConfig.listeningOn(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                        .withBootnodes(cluster.nodes().stream()
+                                .map(ClusterNode::address)
+                                .toList())
+                        .withName(name)
+                        .withDirectory(
+                                Files.createDirectories(cluster.basePath(name)).resolve("net")),
                 MessageCodec.within(Limits.of(scheme)),
                 new LimitTree(Clocks.system()));
+        ByzantineNode started = new ByzantineNode(characters, genesis, signer, operator.signer(), network);
+        started.run(genesis, signer);
+        return started;
+    }
+
+    /** Stops the node. A second call does nothing. */
+    @Override
+    public void close() {
+        while (!running.isEmpty()) {
+            try {
+                running.pop().close();
+            } catch (Exception e) {
+                throw new AssertionError("the Byzantine node did not stop", e);
+            }
+        }
     }
 
     private void run(Genesis genesis, Signer signer) throws IOException {
@@ -253,6 +283,7 @@ public final class ByzantineNode implements Network {
                 System::currentTimeMillis,
                 verifierPool::onEpoch,
                 Throwable::printStackTrace);
+        running.addAll(List.<AutoCloseable>of(thread::stop, later::shutdownNow, network::close, verifierPool::close));
         network.start(new Listener(verifierPool));
         thread.start();
         var unused = later.scheduleWithFixedDelay(
@@ -278,7 +309,7 @@ public final class ByzantineNode implements Network {
 
         @Override
         public void connected(PeerId peer, PeerInfo info) {
-            System.out.println("connected to " + info.name());
+
             inbox.offer(new Input.Connected(peer, info.validator()));
         }
 
@@ -296,12 +327,12 @@ public final class ByzantineNode implements Network {
 
         @Override
         public void refused(FailedConnection connection) {
-            System.out.println("refused by " + connection.address() + ": " + connection.reason());
+            // Honest nodes refuse a forger for a while. The network dials them again.
         }
 
         @Override
         public void faulted(FaultReport report) {
-            System.out.println("fault of " + report.peer() + ": " + report.reason());
+            // The tests judge only what the honest nodes report.
         }
     }
 

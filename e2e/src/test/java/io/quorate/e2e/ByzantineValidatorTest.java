@@ -1,148 +1,106 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
-import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.network.LogCapture;
 import io.quorate.network.p2p.identity.PeerIds;
-import java.io.IOException;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs one Byzantine validator among four real processes. */
+/** Runs one Byzantine validator, dave, beside three honest nodes. The simulator tests the same behaviours in depth. */
 class ByzantineValidatorTest {
-    @TempDir
-    private Path directory = Path.of("");
+    private static final int WRITES_UNDER_ATTACK = 30;
 
-    private TestNetwork testNetwork = new TestNetwork(directory, "local4");
-    private List<Member> honest = List.of();
-    private final Map<Member, Rpc> scrapers = new HashMap<>();
+    @AutoClose
+    private final LogCapture log = new LogCapture("quorate", Level.INFO);
+
+    private InProcessCluster cluster;
+    private ByzantineNode dave;
 
     @BeforeEach
-    void make() {
-        testNetwork = new TestNetwork(directory, "local4", ALICE, BOB, CHARLIE, DAVE);
-        honest = testNetwork.members().subList(0, 3);
+    void startTheHonestNodes(@TempDir Path directory) throws Exception {
+        cluster = InProcessCluster.in(directory)
+                .validators("alice", "bob", "charlie", "dave")
+                .absent("dave")
+                .genesis(json -> json.put("delta", "250ms"))
+                .start();
     }
 
     @AfterEach
     void stop() {
-        testNetwork.close();
-    }
-
-    private void startWithDaveAs(String character) throws IOException, InterruptedException {
-        for (Member member : honest) {
-            testNetwork.start(member);
-        }
-        for (Member member : honest) {
-            testNetwork.awaitAnswer(member);
-        }
-        testNetwork.startByzantine(testNetwork.member(DAVE), character);
+        Optional.ofNullable(dave).ifPresent(ByzantineNode::close);
+        cluster.close();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"equivocate", "nullify-and-finalize", "double-notarize+replay"})
-    void anEquivocatorIsPunishedOnceAndLeavesTheNextSet(String character) throws Exception {
-        startWithDaveAs(character);
-        for (Member member : honest) {
-            Await.until(
-                    member.name() + " to see dave's penalty",
-                    testNetwork::toString,
-                    () -> penalties(member).size() >= 1);
-            JsonNode penalty = penalties(member).get(0);
-            assertThat(penalty.path("name").asText()).isEqualTo("dave");
-            assertThat(penalty.path("reason").asText()).isEqualTo("Equivocation");
-            assertThat(testNetwork.process(member).out()).contains("dave").contains("Equivocation");
-            Await.until(
-                    member.name() + " to count it",
-                    testNetwork::toString,
-                    () -> metric(member, "byzantine_nodes_detected_total{reason=\"Equivocation\"}") >= 1);
-        }
-        for (Member member : honest) {
-            awaitAnEpochWithoutDave(member);
-            // At most one penalty for each epoch with dave in the set. The penalty removes dave from the next epoch's
-            // set.
-            assertThat(penalties(member).size()).isBetween(1, 2);
-        }
-        assertHonestNodesFinalize();
-    }
+    @CsvSource({
+        "equivocate, Equivocation",
+        "nullify-and-finalize, Equivocation",
+        "double-notarize+replay, Equivocation",
+        "over-limit, InvalidProposal",
+        "bad-transaction, InvalidProposal"
+    })
+    void aProvenOffenderIsPunishedOncePerEpochAndLeavesTheNextSet(String behaviour, String reason) throws Exception {
+        dave = ByzantineNode.start(cluster, "dave", behaviour);
 
-    /** Dave is punished once for each epoch, and stays out of the set because it does not ask to be unjailed. */
-    @ParameterizedTest
-    @ValueSource(strings = {"over-limit", "bad-transaction"})
-    void aProposerOfInvalidBlocksIsPunishedOncePerEpochAndLeavesTheNextSet(String character) throws Exception {
-        startWithDaveAs(character);
-        for (Member member : honest) {
-            awaitAnEpochWithoutDave(member);
-            Set<String> epochs = new HashSet<>();
-            for (JsonNode penalty : penalties(member)) {
+        for (ClusterNode node : cluster.nodes()) {
+            Rpc client = new Rpc(node);
+            client.await(
+                    "an epoch without dave", () -> !client.validators("name").contains("dave"));
+            JsonNode penalties = client.result("consensus.evidence", Map.of()).path("penalties");
+            assertThat(penalties).isNotEmpty().allSatisfy(penalty -> {
                 assertThat(penalty.path("name").asText()).isEqualTo("dave");
-                assertThat(penalty.path("reason").asText()).isEqualTo("InvalidProposal");
-                assertThat(epochs.add(penalty.path("epoch").asText()))
-                        .as("punished once in %s", penalty)
-                        .isTrue();
-            }
-            assertThat(epochs).isNotEmpty();
+                assertThat(penalty.path("reason").asText()).isEqualTo(reason);
+            });
+            assertThat(penalties
+                            .valueStream()
+                            .map(penalty -> penalty.required("epoch").asText()))
+                    .doesNotHaveDuplicates();
+            client.await(
+                    "the offence in the metrics",
+                    () -> metric(node, "byzantine_nodes_detected_total{reason=\"" + reason + "\"}") >= 1);
         }
+        assertThat(log.lines()).anyMatch(line -> line.contains("dave") && line.contains(reason));
         assertHonestNodesFinalize();
-    }
-
-    private void awaitAnEpochWithoutDave(Member member) throws InterruptedException {
-        Await.until(
-                member.name() + " to be in an epoch without dave",
-                testNetwork::toString,
-                () -> testNetwork
-                                .client(member)
-                                .result("consensus.validators", Map.of())
-                                .path("validators")
-                                .size()
-                        == 3);
-    }
-
-    private JsonNode penalties(Member member) throws InterruptedException {
-        return testNetwork.client(member).result("consensus.evidence", Map.of()).path("penalties");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"forge-certificates", "frame", "forge-evidence"})
-    void aForgerLosesItsConnectionsButIsNotBannedAndFinalityContinues(String character) throws Exception {
-        startWithDaveAs(character);
+    void aForgerLosesItsConnectionsButIsNotBannedAndFinalityContinues(String behaviour) throws Exception {
+        dave = ByzantineNode.start(cluster, "dave", behaviour);
         String closed = "closed the connection to "
-                + PeerIds.of(DAVE.node().publicKey()).text();
-        for (Member member : honest) {
-            Await.until(
-                    member.name() + " to disconnect dave",
-                    testNetwork::toString,
-                    () -> metric(member, "peer_faults_total{reason=\"invalid_") >= 1
-                            && testNetwork.process(member).out().contains(closed));
-        }
+                + PeerIds.of(cluster.keys("dave").nodes().get(0).publicKey()).text();
+
+        cluster.await(
+                "all have disconnected dave",
+                () -> cluster.nodes().stream()
+                                .allMatch(node -> metric(node, "peer_faults_total{reason=\"invalid_") >= 1)
+                        && log.lines().stream().anyMatch(line -> line.contains(closed)));
+
         assertHonestNodesFinalize();
-        assertNobodyIsAccused();
-        for (Member member : honest) {
-            assertThat(metric(member, "peer_bans_total")).as(member.name()).isZero();
-        }
+        assertZero("byzantine_nodes_detected_total");
+        assertZero("peer_bans_total");
     }
 
     /** network.md, Defence: neither a rate, nor a repetition, nor an unrequested block is a fault. */
-    @ParameterizedTest
-    @ValueSource(strings = {"flood", "push", "repeat", "replay"})
-    void aFloodingValidatorIsNotPenalizedAndFinalityContinues(String character) throws Exception {
-        assertHarmless(character);
-        for (Member member : honest) {
-            assertThat(metric(member, "peer_faults_total")).as(member.name()).isZero();
-        }
+    @Test
+    void aFloodingValidatorIsNotPenalizedAndFinalityContinues() throws Exception {
+        assertHarmless("flood+push+repeat+replay");
+        assertZero("peer_faults_total");
     }
 
     @Test
@@ -150,48 +108,58 @@ class ByzantineValidatorTest {
         assertHarmless("brag");
     }
 
-    private void assertHarmless(String character) throws Exception {
-        startWithDaveAs(character);
-        Await.until(
-                "dave to be connected",
-                testNetwork::toString,
-                () -> testNetwork.process(testNetwork.member(DAVE)).out().contains("connected to charlie"));
+    /** Dave floods alice and bob with signatures ({@link VerifierAttack}), and otherwise follows the protocol. */
+    @Test
+    void underAFloodOfSignaturesEveryWriteBecomesFinalAndDiagnoseNamesTheSender() throws Exception {
+        dave = ByzantineNode.start(cluster, "dave", "occupy-verifiers");
+        cluster.await("alice names dave", () -> diagnosis("alice").contains("flooding    dave sends"));
+
+        var writes = IntStream.range(0, WRITES_UNDER_ATTACK)
+                .mapToObj(number -> cluster.nodes().get(number % 3).write("key-" + number, "value"))
+                .toList();
+        for (var write : writes) {
+            cluster.succeed(write);
+        }
+
+        cluster.await("bob names dave", () -> diagnosis("bob").contains("flooding    dave sends"));
+        cluster.await(
+                "the log names dave",
+                () -> log.lines().stream().anyMatch(line -> line.contains("validator dave floods this node")));
+        assertThat(diagnosis("charlie")).doesNotContain("flooding");
+    }
+
+    private String diagnosis(String member) {
+        return Commands.run("diagnose --rpc " + cluster.node(member).rpcUrl()).out();
+    }
+
+    private void assertHarmless(String behaviours) throws Exception {
+        dave = ByzantineNode.start(cluster, "dave", behaviours);
+        cluster.await(
+                "all are connected to dave",
+                () -> cluster.nodes().stream()
+                        .allMatch(node -> node.node().peers().size() == 3));
+        cluster.awaitNextEpoch();
         assertHonestNodesFinalize();
-        assertNobodyIsAccused();
+        assertZero("byzantine_nodes_detected_total");
     }
 
     private void assertHonestNodesFinalize() throws InterruptedException {
-        long height = 0;
-        for (Member member : honest) {
-            height = Math.max(height, testNetwork.height(member));
-        }
-        for (Member member : honest) {
-            testNetwork.awaitHeight(member, height + 5);
-            assertThat(testNetwork.process(member).isAlive()).isTrue();
-        }
-        testNetwork.assertSameChain(height + 5, honest);
+        cluster.awaitBlocks(5);
+        cluster.assertSameChain();
     }
 
-    private void assertNobodyIsAccused() throws InterruptedException {
-        for (Member member : honest) {
-            assertThat(metric(member, "byzantine_nodes_detected_total"))
-                    .as(testNetwork.toString())
-                    .isZero();
-        }
+    private void assertZero(String metric) {
+        assertThat(cluster.nodes())
+                .allSatisfy(node -> assertThat(metric(node, metric)).as(metric).isZero());
     }
 
-    /** Sum of the metric's samples that start with this prefix. */
-    private double metric(Member member, String prefix) throws InterruptedException {
-        try {
-            return scrapers.computeIfAbsent(member, one -> new Rpc(one.metrics()))
-                    .get("/metrics")
-                    .body()
-                    .lines()
-                    .filter(line -> line.startsWith(prefix))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                    .sum();
-        } catch (IOException e) {
-            throw new AssertionError(member.name() + " serves no metrics: " + e, e);
-        }
+    /** The sum of the samples that start with this prefix. */
+    private static double metric(ClusterNode node, String prefix) {
+        return node.node()
+                .scrape()
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
     }
 }

@@ -9,7 +9,7 @@ import io.quorate.client.Reading;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.Ledger;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.modules.values.KvResult;
@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 /** Records what clients write and read, and checks it against docs/concepts/consistency.md. Thread-safe. */
 final class ClientHistory {
     private final ChainId chain;
+    private final Signer sender;
     private final List<Write> writes = new CopyOnWriteArrayList<>();
     private final List<Read> reads = new CopyOnWriteArrayList<>();
     private final Map<QuorateClient, QuorateClient> sessions = new ConcurrentHashMap<>();
@@ -56,8 +57,9 @@ final class ClientHistory {
         }
     }
 
-    ClientHistory(ChainId chain) {
+    ClientHistory(ChainId chain, Signer sender) {
         this.chain = chain;
+        this.sender = sender;
     }
 
     /** Continues the session of one client in another. */
@@ -73,7 +75,7 @@ final class ClientHistory {
         Transaction transaction = new TransactionBuilder(
                         chain, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(30)))
                 .add(new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty()))
-                .sign(DevelopmentKeys.DAVE.account().signer());
+                .sign(sender);
         Optional<Submission.Final> answer = submit(client, transaction);
         writes.add(new Write(client, key, value, transaction, start, clock.incrementAndGet(), answer));
         return answer.isPresent();

@@ -2,118 +2,58 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.CommandResult;
-import java.io.IOException;
-import java.nio.file.Files;
+import ch.qos.logback.classic.Level;
+import io.quorate.network.LogCapture;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** storage.md, The signing journal: a copy of a validator's machine runs beside it, with real keys. */
+/** storage.md, The signing journal: a copy of a validator's machine runs beside it, with secret keys. */
 class ClonedMachineTest {
-    @TempDir
-    private Path directory = Path.of("");
-
-    private final List<String> bootnodes = new ArrayList<>();
-
-    private record Machine(NodeProcess process, int port, Rpc rpc, Rpc metrics) implements AutoCloseable {
-        void awaitLog(String text) throws InterruptedException {
-            Await.until(text, process::toString, () -> process.out().contains(text));
-        }
-
-        CommandResult run(String command) {
-            return CommandResult.of(command, "--rpc", rpc.url().toString());
-        }
-
-        @Override
-        public void close() {
-            process.close();
-        }
-    }
-
-    private Machine start(String name) throws IOException {
-        Path files = directory.resolve("net").resolve(name);
-        int port = TestPorts.free();
-        int rpc = TestPorts.free();
-        int metrics = TestPorts.free();
-        List<String> words = new ArrayList<>(List.of("--validator", "--exit-with-parent"));
-        words.add("--chain=" + files.resolve("genesis.json"));
-        words.add("--base-path=" + files.resolve("data"));
-        words.add("--passphrase-file=" + files.resolve("passphrase"));
-        words.addAll(List.of(
-                "--listen-addr=127.0.0.1", "--port=" + port, "--rpc-port=" + rpc, "--prometheus-port=" + metrics));
-        words.addAll(bootnodes);
-        return new Machine(NodeProcess.start(directory, name, words), port, new Rpc(rpc), new Rpc(metrics));
-    }
-
-    private void copy(String from, String to) throws IOException {
-        Path source = directory.resolve("net").resolve(from);
-        try (Stream<Path> files = Files.walk(source)) {
-            for (Path file : files.toList()) {
-                Files.copy(
-                        file,
-                        source.resolveSibling(to).resolve(source.relativize(file)),
-                        StandardCopyOption.COPY_ATTRIBUTES);
-            }
-        }
-    }
+    private static final String REASON = "another node runs with";
 
     @Test
-    void aCopyIsRefusedOrSaysEverywhereThatItDoesNotSignAndNobodyIsPunished() throws Exception {
-        Path net = directory.resolve("net");
-        assertThat(CommandResult.of("testnet", "--validators=2", "--output=" + net)
-                        .status())
-                .isZero();
-        copy("validator-2", "clone");
-        copy("validator-2", "other");
-        Files.delete(net.resolve("other/data/keystore/node.json"));
-        CommandResult keys =
-                CommandResult.of("key", "inspect", "--json", "--base-path=" + net.resolve("validator-1/data"));
+    void aCopyIsRefusedOrSaysEverywhereThatItDoesNotSignAndNobodyIsPunished(@TempDir Path directory) throws Exception {
+        // A silenced node tries again in the next epoch, so the epochs keep their default length.
+        List<Machine> machines = Machine.testnet(directory, 2, " --block-interval 200ms");
+        try (LogCapture log = new LogCapture("quorate", Level.INFO);
+                Machine first = machines.get(0);
+                Machine original = machines.get(1);
+                Machine clone = new Machine(directory.resolve("net"), "clone");
+                Machine other = new Machine(directory.resolve("net"), "other")) {
+            original.follow("cp -a . ../clone; cp -a . ../other; rm ../other/data/keystore/node.json");
+            first.start(Map.of());
+            original.start(Map.of());
+            original.awaitBlockAbove(1);
 
-        try (Machine first = start("validator-1")) {
-            String peer = Rpc.JSON.readTree(keys.out()).path("peerId").asText();
-            bootnodes.add("--bootnodes=/ip4/127.0.0.1/tcp/" + first.port() + "/p2p/" + peer);
-            try (Machine original = start("validator-2")) {
-                original.awaitLog("finalized 2");
-                try (Machine clone = start("clone");
-                        Machine other = start("other")) {
-                    clone.awaitLog("another process with the same node key is connected");
-                    assertThatItSaysThatItIsSilenced(other);
-                }
-                assertThat(original.run("diagnose").status()).isZero();
-                assertThat(first.rpc()
-                                .result("consensus.evidence", Map.of())
-                                .path("penaltyCount")
-                                .asInt(-1))
-                        .isZero();
-            }
+            clone.start(Map.of());
+            other.start(Map.of());
+
+            Await.until(
+                    "the refusal of the clone",
+                    clone::toString,
+                    () -> log.lines().stream()
+                            .anyMatch(line -> line.contains("another process with the same node key is connected")));
+            assertSaysThatItIsSilenced(other);
+            original.succeed("diagnose");
+            first.client().assertNobodyIsPunished();
         }
     }
 
-    private static void assertThatItSaysThatItIsSilenced(Machine machine) throws Exception {
-        String why = "another node runs with";
+    private static void assertSaysThatItIsSilenced(Machine machine) throws Exception {
         Await.until(
                 "its silence",
-                machine.process()::toString,
-                () -> machine.run("status").out().contains(why));
-        Rpc.Answer health = machine.rpc().get("/health");
+                machine::toString,
+                () -> machine.run("status").out().contains(REASON));
+        Rpc.Answer health = machine.client().get("/health");
         assertThat(health.status()).isEqualTo(503);
-        assertThat(health.body()).contains(why);
+        assertThat(health.body()).contains(REASON);
         assertThat(machine.run("diagnose").status()).isOne();
-        Await.until("its metric, which is set once a second", machine.process()::toString, () -> {
-            try {
-                return machine.metrics()
-                        .get("/metrics")
-                        .body()
-                        .contains("consensus_signing{reason=\"silenced\"} 0.0\n");
-            } catch (IOException e) {
-                throw new AssertionError(e);
-            }
-        });
+        Await.until(
+                "its metric, which is set once a second",
+                machine::toString,
+                () -> machine.node().node().scrape().contains("consensus_signing{reason=\"silenced\"} 0.0\n"));
     }
 }

@@ -2,11 +2,8 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.CommandResult;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,42 +27,50 @@ class CompatibilityTest {
 
     @BeforeEach
     void unpack() throws Exception {
-        Programs.Ran ran = Programs.run(directory, "", words("tar --no-same-owner -C DIR -xzf " + archive));
+        Programs.Ran ran =
+                Programs.run(directory, "", Commands.words(directory, "tar --no-same-owner -C DIR -xzf " + archive));
         assertThat(ran.status()).as(ran.toString()).isZero();
     }
 
     @Test
     void itsReceiptsAreValid() {
-        assertThat(out("verify DIR/transaction.json" + CHAIN)).contains("was executed and succeeded");
-        assertThat(out("verify DIR/value.receipt" + CHAIN)).contains("before-kill", "two");
+        assertThat(Commands.succeed(directory, "verify DIR/transaction.json" + CHAIN))
+                .contains("was executed and succeeded");
+        assertThat(Commands.succeed(directory, "verify DIR/value.receipt" + CHAIN))
+                .contains("before-kill", "two");
         assertApproved("approval.json", "approved");
     }
 
     @Test
     void itsSnapshotAndSigningHistoryAreImported() {
-        out("snapshot import --base-path DIR/restored --in DIR/state.snapshot" + CHAIN);
-        out("key protection import --base-path DIR/data --in DIR/history.json" + CHAIN);
+        Commands.succeed(directory, "snapshot import --base-path DIR/restored --in DIR/state.snapshot" + CHAIN);
+        Commands.succeed(directory, "key protection import --base-path DIR/data --in DIR/history.json" + CHAIN);
 
-        assertThat(out("verify --base-path DIR/restored" + CHAIN)).startsWith("valid: ");
+        assertThat(Commands.succeed(directory, "verify --base-path DIR/restored" + CHAIN))
+                .startsWith("valid: ");
     }
 
     @Test
     void itsValidatorContinuesTheChainAndANewNodeExecutesAllBlocks() throws Exception {
-        assertThat(out("verify --base-path DIR/data" + CHAIN)).startsWith("valid: ");
+        assertThat(Commands.succeed(directory, "verify --base-path DIR/data" + CHAIN))
+                .startsWith("valid: ");
         String keys = " --base-path DIR/follower --passphrase-file DIR/passphrase";
-        out("key generate --purpose node" + keys);
+        Commands.succeed(directory, "key generate --purpose node" + keys);
         int peers = TestPorts.free();
         String reserved = "/ip4/127.0.0.1/tcp/" + peers + "/p2p/"
-                + out("key inspect --base-path DIR/follower").replaceFirst("(?s).*(12D3KooW\\w+).*", "$1");
+                + Commands.succeed(directory, "key inspect --base-path DIR/follower")
+                        .replaceFirst("(?s).*(12D3KooW\\w+).*", "$1");
         int rpc = TestPorts.free();
         String monitor = " --rpc http://127.0.0.1:" + rpc + " --rpc-token-file DIR/monitor.token";
         String operator = monitor.replace("monitor.token", "data/rpc-token");
         try (NodeProcess validator = start(
                 "validator", "--config DIR/node.toml --port 0 --reserved-nodes " + reserved + " --rpc-port " + rpc)) {
             awaitSuccess(validator, "kv get validator-1/before-stop" + monitor);
-            assertThat(out("kv get validator-1/before-stop" + monitor)).contains("one");
-            assertThat(out("kv get validator-1/before-kill" + monitor)).contains("two");
-            out("vote --instance security --decision pending --value yes" + operator);
+            assertThat(Commands.succeed(directory, "kv get validator-1/before-stop" + monitor))
+                    .contains("one");
+            assertThat(Commands.succeed(directory, "kv get validator-1/before-kill" + monitor))
+                    .contains("two");
+            Commands.succeed(directory, "vote --instance security --decision pending --value yes" + operator);
 
             String address = validator.out().replaceFirst("(?s).*?listening on (\\S+).*", "$1");
             int port = TestPorts.free();
@@ -74,7 +79,7 @@ class CompatibilityTest {
                     "--listen-addr 127.0.0.1 --port " + peers + keys + " --rpc-port " + port + " --bootnodes " + address
                             + CHAIN)) {
                 long height = Rpc.JSON
-                        .readTree(out("kv put last three --json" + operator))
+                        .readTree(Commands.succeed(directory, "kv put last three --json" + operator))
                         .required("height")
                         .asLong();
                 awaitSuccess(
@@ -87,35 +92,22 @@ class CompatibilityTest {
     }
 
     private void assertApproved(String receipt, String topic) {
-        assertThat(out("verify DIR/" + receipt + " --policy DIR/policy.json --expect yes --decision validator-1/"
-                        + topic + CHAIN))
+        assertThat(Commands.succeed(
+                        directory,
+                        "verify DIR/" + receipt + " --policy DIR/policy.json --expect yes --decision validator-1/"
+                                + topic + CHAIN))
                 .startsWith("APPROVED");
     }
 
     private NodeProcess start(String name, String options) throws IOException {
-        return NodeProcess.start(directory, name, words(options + " --prometheus-port 0 --exit-with-parent"));
+        return NodeProcess.start(
+                directory, name, Commands.words(directory, options + " --prometheus-port 0 --exit-with-parent"));
     }
 
     private void awaitSuccess(NodeProcess node, String line) throws InterruptedException {
-        Await.until(line, () -> run(line) + "\n" + node, () -> {
+        Await.until(line, () -> Commands.run(directory, line) + "\n" + node, () -> {
             assertThat(node.isAlive()).as(node::toString).isTrue();
-            return run(line).status() == 0;
+            return Commands.run(directory, line).status() == 0;
         });
-    }
-
-    private String out(String line) {
-        CommandResult result = run(line);
-        assertThat(result.status()).as("%s: %s", line, result).isZero();
-        return result.out();
-    }
-
-    private CommandResult run(String line) {
-        return CommandResult.of(words(line).toArray(String[]::new));
-    }
-
-    private List<String> words(String line) {
-        return Stream.of(line.split(" "))
-                .map(word -> word.replace("DIR", directory.toString()))
-                .toList();
     }
 }

@@ -7,8 +7,8 @@ import io.quorate.cli.CommandResult;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.config.Chains;
+import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.simulator.check.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +18,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -30,11 +29,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the histories of clients of three validators, under partitions and kills, against docs/concepts/consistency.md. */
+/** Checks the histories of clients of three validators, under partitions and restarts, against docs/concepts/consistency.md. */
 @Timeout(600)
 class ConsistencyTest {
     private static final long SEED = Long.getLong("seed", 1);
@@ -44,19 +44,38 @@ class ConsistencyTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private final List<Member> members = Stream.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE)
-            .map(Member::of)
+    private final List<Validator> members = Stream.of("alice", "bob", "charlie")
+            .map(name -> new Validator(name, TestPorts.free(), TestPorts.free()))
             .toList();
-    private final Map<Member, NodeProcess> processes = new LinkedHashMap<>();
-    private final Map<List<Member>, TcpLink> links = new LinkedHashMap<>();
+    private final Map<List<Validator>, TcpLink> links = new LinkedHashMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final ClientHistory history = new ClientHistory(Chains.load("local").chain());
+
     private final Random random = new Random(SEED);
+
+    private InProcessCluster cluster;
+    private ClientHistory history;
+
+    /** A validator keeps its ports when it restarts. */
+    private record Validator(String name, int peers, int rpc) {
+        Rpc client() {
+            return new Rpc(rpc);
+        }
+    }
+
+    @BeforeEach
+    void prepare() throws IOException {
+        cluster = InProcessCluster.in(directory)
+                .validators("alice", "bob", "charlie")
+                .genesis(json -> json.put("delta", "250ms"))
+                .prepare();
+        history = new ClientHistory(
+                cluster.genesis().chain(), cluster.keys("bob").operator().signer());
+    }
 
     @AfterEach
     void stop() throws IOException {
         threads.shutdownNow();
-        processes.values().forEach(NodeProcess::close);
+        cluster.close();
         for (TcpLink link : links.values()) {
             link.close();
         }
@@ -64,15 +83,15 @@ class ConsistencyTest {
 
     @Test
     void historiesKeepTheGuaranteesUnlessStaleReadsAreAllowed() throws Exception {
-        Member alice = members.get(0);
-        Member bob = members.get(1);
-        Member charlie = members.get(2);
-        for (Member member : members) {
+        Validator alice = members.get(0);
+        Validator bob = members.get(1);
+        Validator charlie = members.get(2);
+        for (Validator member : members) {
             start(member);
         }
         awaitAll();
         succeed("register voter", bob);
-        succeed("kv put colour old", bob);
+        succeed("kv put bob/colour old", bob);
         awaitAll();
 
         underLoad("partition", () -> {
@@ -82,12 +101,12 @@ class ConsistencyTest {
         commandsMoveOn(alice, bob);
         underLoad("heal", () -> links.values().forEach(TcpLink::heal));
         awaitAll();
-        underLoad("kill", () -> kill(bob));
+        underLoad("stop", () -> cluster.stop(bob.name()));
         underLoad("restart", () -> start(bob));
         awaitAll();
         underLoad("no quorum", () -> {
             isolate(bob);
-            kill(charlie);
+            cluster.stop(charlie.name());
             start(charlie);
         });
         links.values().forEach(TcpLink::heal);
@@ -103,11 +122,11 @@ class ConsistencyTest {
     }
 
     /** The isolated node still takes itself for fresh. Only the height of the session or an empty write can tell. */
-    private void readBeforeTheNodeKnows(Member cut, Member good) throws Exception {
+    private void readBeforeTheNodeKnows(Validator cut, Validator good) throws Exception {
         List<Callable<Boolean>> clients = new ArrayList<>();
         for (Consistency level : Consistency.values()) {
             clients.add(() -> {
-                String key = level.label();
+                String key = "bob/" + level.label();
                 QuorateClient writer = client(List.of(good));
                 await("a write", () -> history.write(writer, key));
                 QuorateClient reader = client(level == Consistency.STALE ? List.of(cut) : List.of(cut, good));
@@ -123,26 +142,27 @@ class ConsistencyTest {
         }
     }
 
-    private void commandsMoveOn(Member cut, Member good) throws Exception {
+    private void commandsMoveOn(Validator cut, Validator good) throws Exception {
         await(
                 "the isolated node to refuse",
-                () -> run("kv get colour", cut).err().contains("this node is stale"));
+                () -> run("kv get bob/colour", cut).err().contains("this node is stale"));
         String id = Rpc.JSON
-                .readTree(succeed("kv put colour new --json", cut, good))
+                .readTree(succeed("kv put bob/colour new --json", cut, good))
                 .path("txId")
                 .asText();
-        assertThat(succeed("kv get colour", cut, good)).isEqualTo("new\n");
-        assertThat(succeed("kv get colour --consistency bounded", cut, good)).isEqualTo("new\n");
+        assertThat(succeed("kv get bob/colour", cut, good)).isEqualTo("new\n");
+        assertThat(succeed("kv get bob/colour --consistency bounded", cut, good))
+                .isEqualTo("new\n");
         assertThat(succeed("tx " + id, cut, good)).startsWith("EXECUTED: succeeded in block ");
         String other = "tx " + "00".repeat(32);
         assertThat(Stream.of(" --expiry " + (System.currentTimeMillis() + 1_800_000), " --expiry 1", "")
                         .map(expiry -> run(other + expiry, cut, good).status()))
                 .as("pending, expired, unknown")
                 .containsExactly(3, 4, 5);
-        succeed("vote --instance voter --decision release --value yes --total-instances 1", cut, good);
-        succeed("gate release --any-rules --expect yes --timeout 2m --chain local", cut, good);
+        succeed("vote --instance bob/voter --decision release --value yes --total-instances 1", cut, good);
+        succeed("gate release --any-rules --expect yes --timeout 2m --chain " + cluster.genesisFile(), cut, good);
 
-        CommandResult stale = run("kv get colour --consistency stale", cut);
+        CommandResult stale = run("kv get bob/colour --consistency stale", cut);
         assertThat(stale.out()).isEqualTo("old\n");
         assertThat(stale.err()).contains("stale read, as of block ");
         assertThat(succeed("status", cut)).contains("1 instances");
@@ -158,13 +178,13 @@ class ConsistencyTest {
         CountDownLatch working = new CountDownLatch(CALLS_PER_KEY);
         List<Future<Boolean>> clients = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
-            List<Member> order = new ArrayList<>(members);
+            List<Validator> order = new ArrayList<>(members);
             Collections.rotate(order, i);
             QuorateClient client = client(order);
             Random choices = new Random(random.nextLong());
             clients.add(threads.submit(() -> {
                 for (int call = 0; call < KEYS * CALLS_PER_KEY; call++) {
-                    String key = phase + call / CALLS_PER_KEY;
+                    String key = "bob/" + phase + call / CALLS_PER_KEY;
                     int choice = choices.nextInt(4);
                     working.countDown();
                     if (choice == 3) {
@@ -184,36 +204,38 @@ class ConsistencyTest {
     }
 
     /** Starts a validator that reaches each other one through a link of its own, and announces no other way. */
-    private void start(Member member) throws IOException {
+    private void start(Validator member) throws IOException {
         List<String> peers = new ArrayList<>();
-        for (Member other : members) {
+        for (Validator other : members) {
             if (!other.equals(member)) {
                 TcpLink link = links.get(List.of(member, other));
                 if (link == null) {
                     link = new TcpLink(other.peers());
                     links.put(List.of(member, other), link);
                 }
-                peers.add(new Member(other.keys(), link.port(), 0, 0).address());
+                peers.add("/ip4/127.0.0.1/tcp/" + link.port() + "/p2p/"
+                        + PeerIds.of(cluster.keys(other.name()).nodes().get(0).publicKey()));
             }
         }
-        List<String> words = new ArrayList<>(
-                member.words("local", directory.resolve(member.name()).toString()));
-        words.addAll(List.of("--listen-addr", "127.0.0.1", "--prometheus-port", String.valueOf(member.metrics())));
-        words.addAll(List.of(
-                "--public-addr",
-                "/ip4/127.0.0.1/tcp/1",
-                "--reserved-only",
-                "--reserved-nodes",
-                String.join(",", peers)));
-        processes.put(member, NodeProcess.start(directory, member.name(), words));
+        cluster.start(
+                member.name(),
+                Map.of(
+                        "port",
+                        String.valueOf(member.peers()),
+                        "rpc-port",
+                        String.valueOf(member.rpc()),
+                        "bootnodes",
+                        "",
+                        "public-addr",
+                        "/ip4/127.0.0.1/tcp/1",
+                        "reserved-only",
+                        "true",
+                        "reserved-nodes",
+                        String.join(",", peers)));
     }
 
-    private void kill(Member member) throws InterruptedException {
-        Objects.requireNonNull(processes.get(member)).kill();
-    }
-
-    private void isolate(Member member) throws IOException {
-        for (Map.Entry<List<Member>, TcpLink> link : links.entrySet()) {
+    private void isolate(Validator member) throws IOException {
+        for (Map.Entry<List<Validator>, TcpLink> link : links.entrySet()) {
             if (link.getKey().contains(member)) {
                 link.getValue().cut();
             }
@@ -222,7 +244,7 @@ class ConsistencyTest {
 
     /** Waits until all validators vote and have every write. */
     private void awaitAll() throws InterruptedException {
-        for (Member member : members) {
+        for (Validator member : members) {
             Rpc rpc = member.client();
             await(member.name() + " to be ready", () -> {
                 try {
@@ -237,14 +259,14 @@ class ConsistencyTest {
     }
 
     private void await(String what, Await.Condition condition) throws InterruptedException {
-        Await.until(what, () -> "seed " + SEED + ": " + processes, condition);
+        Await.until(what, () -> "seed " + SEED + ": " + cluster, condition);
     }
 
-    private static String url(Member member) {
+    private static String url(Validator member) {
         return "http://127.0.0.1:" + member.rpc();
     }
 
-    private static QuorateClient client(List<Member> nodes) {
+    private static QuorateClient client(List<Validator> nodes) {
         return new QuorateClient(new RpcConnection(
                 nodes.stream()
                         .map(node -> new RpcConnection.Node(url(node), Optional.empty()))
@@ -252,13 +274,13 @@ class ConsistencyTest {
                 Duration.ofSeconds(6)));
     }
 
-    private static CommandResult run(String line, Member... nodes) {
+    private static CommandResult run(String line, Validator... nodes) {
         return CommandResult.of(
                 (line + " --rpc " + Stream.of(nodes).map(ConsistencyTest::url).collect(Collectors.joining(",")))
                         .split(" "));
     }
 
-    private static String succeed(String line, Member... nodes) {
+    private static String succeed(String line, Validator... nodes) {
         CommandResult result = run(line, nodes);
         assertThat(result.status()).as("%s: %s", line, result).isZero();
         return result.out();

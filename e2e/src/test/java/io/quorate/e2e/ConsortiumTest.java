@@ -3,448 +3,400 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.module.Operation;
-import io.quorate.cli.CommandResult;
-import io.quorate.cli.options.KeyFiles;
+import ch.qos.logback.classic.Level;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.Submission;
-import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.network.p2p.identity.PeerIds;
-import io.quorate.node.config.GenesisFile;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.Transaction;
+import io.quorate.network.LogCapture;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The life of a network of organisations, with real processes and secret keys, under load: ceremony, admission, a leaked
- * key, a parameter, an upgrade with one node late, an expulsion, and a new node that executes all of it.
+ * Follows membership.md through the life of a network of organisations with secret keys, under load: ceremony, keys,
+ * admission, a parameter, an upgrade with one node late, an expulsion, the departure of the founders, and a new node that
+ * executes all of it.
  */
 class ConsortiumTest {
+    static final String PAGE = "operate/membership.md";
+
     private static final Path ESCROW =
             Path.of("target/examples/escrow/target/escrow.jar").toAbsolutePath();
     private static final List<String> FOUNDERS = List.of("org-a", "org-b", "org-c", "org-d");
+    private static final String AS_OWNER = " --owner-key owner/owner.json --passphrase-file owner-passphrase";
+    private static final String OPERATOR_KEY = "data/keystore/account.json";
 
     @TempDir
     private Path directory;
 
-    private final Map<String, Host> hosts = new LinkedHashMap<>();
-    private final AtomicBoolean ended = new AtomicBoolean();
-    private final AtomicInteger acknowledged = new AtomicInteger();
-    private final ExecutorService clients = Executors.newCachedThreadPool();
-    private Future<?> load;
-    private Path genesis;
-    private Path secondVersion;
+    @AutoClose
+    private final LogCapture log = new LogCapture("quorate", Level.INFO);
 
-    /** The files, ports and process of one node. */
-    private final class Host {
-        final String name;
-        final Path files;
-        final int port = TestPorts.free();
-        final Rpc rpc = new Rpc(TestPorts.free());
-        NodeProcess process;
-        String ownerKey = "owner.json";
-
-        Host(String name) throws IOException {
-            this.name = name;
-            this.files = Files.createDirectories(directory.resolve(name));
-            Files.setPosixFilePermissions(
-                    Files.writeString(file("passphrase"), "the passphrase of " + name + "\n"),
-                    PosixFilePermissions.fromString("rw-------"));
-            hosts.put(name, this);
-        }
-
-        Path file(String path) {
-            return files.resolve(path);
-        }
-
-        String keystore() {
-            return " --base-path " + file("data") + " --passphrase-file " + file("passphrase");
-        }
-
-        /** Runs a command against this node. */
-        String run(String command) {
-            return quorate(command + " --rpc " + rpc.url());
-        }
-
-        /** Runs a command as this member's owner, through the node of org-a. */
-        String asOwner(String command) {
-            return host("org-a")
-                    .run(command + " --owner-key " + file(ownerKey) + " --passphrase-file " + file("passphrase"));
-        }
-
-        Signer key(String file) {
-            return KeyFiles.load("--key", file(file), Optional.of(file("passphrase")), Terminal.system());
-        }
-
-        QuorateClient client() {
-            return new QuorateClient(RpcClient.at(rpc.url().toString()).connection());
-        }
-
-        void start(String options, Path... jars) throws IOException, InterruptedException {
-            if (process != null) {
-                process.requestStop();
-                process.awaitEnd();
-            }
-            String words = "--name " + name + " --exit-with-parent --chain " + genesis + keystore()
-                    + " --listen-addr 127.0.0.1 --port " + port
-                    + " --rpc-port " + rpc.url().getPort() + " --prometheus-port 0 " + options
-                    + Stream.of(jars).map(jar -> " --module " + jar).collect(Collectors.joining());
-            process = NodeProcess.start(directory, name, List.of(words.split(" ", -1)));
-        }
-
-        long height() throws InterruptedException {
-            assertThat(process.isAlive()).as("%s", process).isTrue();
-            try {
-                return rpc.answer("chain.head", Map.of()).at("/result/height").asLong();
-            } catch (IOException e) {
-                return 0;
-            }
-        }
-
-        void awaitNewBlock() throws InterruptedException {
-            long target = host("org-a").height();
-            // How long it takes to catch up depends on the load, so only a lack of progress fails.
-            for (long reached = height(); reached <= target; reached = height()) {
-                long last = reached;
-                await(name + " to pass block " + last, () -> height() > last);
-            }
-        }
-
-        /** Restarts the validator with both jars. The next one may stop only once this one votes again. */
-        void upgrade() throws IOException, InterruptedException {
-            start("--validator", ESCROW, secondVersion);
-            awaitVoting();
-        }
-
-        void awaitVoting() throws InterruptedException {
-            awaitNewBlock();
-            await(
-                    name + " to sign",
-                    () -> rpc.result("consensus.health", Map.of())
-                            .path("signing")
-                            .asText()
-                            .equals("SIGNING"));
-        }
-
-        /** Reads this node's own state, also while no block becomes final. */
-        JsonNode read(String method, Map<String, Object> parameters) throws InterruptedException {
-            Map<String, Object> all = new LinkedHashMap<>(parameters);
-            all.put("consistency", "stale");
-            return rpc.result(method, all);
-        }
-
-        String log() {
-            return process.out() + process.err();
-        }
-
-        @Override
-        public String toString() {
-            return String.valueOf(process);
-        }
-    }
+    private final Map<String, Machine> machines = new LinkedHashMap<>();
+    private final Set<String> followed = new HashSet<>();
+    private List<String> blocks;
+    private Map<String, String> bothVersions;
 
     @AfterEach
     void stop() {
-        ended.set(true);
-        clients.shutdownNow();
-        hosts.values().stream().filter(host -> host.process != null).forEach(host -> host.process.close());
+        machines.values().forEach(Machine::close);
     }
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void fourOrganisationsGovernTheirNetworkWithoutLosingAWrite() throws Exception {
-        secondVersion = buildSecondVersion();
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void organisationsGovernTheirNetworkWithoutLosingAWrite() throws Exception {
+        blocks = Document.of(PAGE).blocks("sh");
+        Path secondVersion = buildSecondVersion();
+        bothVersions = Map.of("module", ESCROW + "," + secondVersion);
         holdTheCeremony();
-        load = clients.submit(this::write);
 
-        admitAFifth();
-        revokeALeakedKey();
-        changeTheBlockInterval();
-        upgradeWithOneNodeLate();
-        expelAMemberThatResists();
-
-        ended.set(true);
-        load.get();
-        syncANewNodeFromGenesis();
+        try (WriteLoad load =
+                new WriteLoad(client("org-a"), "org-a", at("org-a").key(OPERATOR_KEY))) {
+            manageKeys(at("org-b"));
+            admit("org-e", "org-a", "org-b", "org-c");
+            rotateTheConsensusKey(at("org-c"));
+            upgradeWithOneNodeLate(secondVersion);
+            expelAMemberThatResists();
+            replaceTheFounders();
+            changeTheBlockInterval();
+            syncANewNodeFromGenesis(load.finish());
+        }
+        assertThat(followed).as("the blocks that were run").containsAll(blocks);
     }
 
     private void holdTheCeremony() throws Exception {
-        genesis = directory.resolve("genesis.json");
-        StringBuilder members = new StringBuilder();
-        for (String name : FOUNDERS) {
-            members.append(" --member ").append(writeMemberFile(new Host(name)));
-        }
-        quorate("genesis new --name consortium --epoch-duration 5s --block-interval 1s --module " + ESCROW
-                + " --module-settings escrow={\"balances\":{\"org-a\":100}}" + members + " --out " + genesis);
-        for (String name : FOUNDERS) {
-            quorate("genesis verify " + genesis + " --member " + host(name).file("member.json"));
-        }
-        // The members find each other by the addresses in their files. The node that takes the load is never restarted.
-        host("org-a").start("--validator", ESCROW, secondVersion);
+        Machine assembler = newMember("org-a");
         for (String name : FOUNDERS.subList(1, 4)) {
-            host(name).start("--validator", ESCROW);
+            Files.copy(newMember(name).file(name + ".json"), assembler.file(name + ".json"));
+        }
+        assembler.follow(block("genesis new") + Machine.SHORT_EPOCHS + " --module " + ESCROW
+                + " --module-settings escrow={\"balances\":{\"org-a\":100}}");
+        for (String name : FOUNDERS) {
+            configure(at(name));
+            Matcher settings = Pattern.compile("(?s)owner = \\[.*bootnodes = \\[.*?]")
+                    .matcher(at(name).follow(block("genesis verify").replace("org-a", name)));
+            assertThat(settings.find()).as("genesis verify prints settings").isTrue();
+            Files.writeString(at(name).file("node.toml"), settings.group(), StandardOpenOption.APPEND);
+            // The node that takes the load is never restarted, so it has the jar of the upgrade from the start.
+            at(name).start(name.equals("org-a") ? bothVersions : Map.of("module", ESCROW.toString()));
         }
         for (String name : FOUNDERS) {
-            host(name).awaitVoting();
+            awaitVoting(at(name));
         }
     }
 
-    private Path writeMemberFile(Host host) {
-        quorate("member new --name " + host.name + " --address /ip4/127.0.0.1/tcp/" + host.port + " --owner-key "
-                + host.file("owner.json") + " --owner-passphrase-file " + host.file("passphrase") + host.keystore()
-                + " --out " + host.file("member.json"));
-        return host.file("member.json");
-    }
+    /** An owner signs offline, and revokes an operator key that has leaked. Another member's node carries the requests. */
+    private void manageKeys(Machine machine) throws Exception {
+        String offline = block("member set-addresses")
+                .replace("/dns4/node.org-a.example/tcp/30333", machine.address())
+                .replace("org-a", machine.name())
+                .replace("member sign", "member sign --yes");
+        assertThat(machine.follow(offline, at("org-a"))).contains("final in block");
 
-    private void admitAFifth() throws Exception {
-        Host fifth = new Host("org-e");
-        Path file = writeMemberFile(fifth);
-        fifth.start("--validator", ESCROW, secondVersion);
-        await("the refusal of the unknown node", () -> fifth.log().contains("refused by the peer"));
+        machine.follow(
+                addKey(machine)
+                        .replace("--purpose node", "--purpose account")
+                        .replace("--role node", "--role operator")
+                        .replace("node.json", "account.json"),
+                at("org-a"));
+        Signer leaked = machine.key("second-" + OPERATOR_KEY);
+        WriteLoad.put(client("org-a"), leaked, machine.name() + "/stolen");
 
-        decide("--admit " + file + " --stake 100", "org-a", "org-b", "org-c");
-
-        fifth.awaitNewBlock();
-        fifth.run("validator join" + fifth.keystore());
-        awaitSet("org-a", "org-b", "org-c", "org-d", "org-e");
-    }
-
-    private void revokeALeakedKey() throws Exception {
-        Host victim = host("org-b");
-        quorate("key generate --purpose account --base-path " + victim.file("laptop") + " --passphrase-file "
-                + victim.file("passphrase"));
-        String file = "laptop/keystore/account.json";
-        Signer leaked = victim.key(file);
-        victim.asOwner("member add-key " + prove(victim, file, "operator"));
-        assertThat(put(host("org-a").client(), leaked, "org-b/stolen")).isInstanceOf(Submission.Final.class);
-
-        // The owner key stays offline, and another member's node carries the request.
-        Path request = victim.file("request.json");
-        Path signed = victim.file("signed.json");
-        victim.run("member revoke-key " + leaked.publicKey().toHex() + " --member org-b --out " + request);
-        quorate("member sign " + request + " --yes --chain " + genesis + " --owner-key " + victim.file("owner.json")
-                + " --passphrase-file " + victim.file("passphrase") + " --out " + signed);
-        host("org-a").run("member submit " + signed);
-
-        assertThatThrownBy(() -> put(host("org-a").client(), leaked, "org-b/stolen"))
+        machine.follow(
+                block("member revoke-key").replace("KEY", leaked.publicKey().toHex()), at("org-a"));
+        assertThatThrownBy(() -> WriteLoad.put(client("org-a"), leaked, machine.name() + "/stolen"))
                 .hasMessageContaining("was revoked");
     }
 
-    private Path prove(Host host, String keyFile, String role) throws InterruptedException {
-        String owner = host("org-a")
-                .rpc
-                .result("member.get", Map.of("name", host.name))
-                .at("/member/owner")
-                .asText();
-        Path proof = host.file(role + "-proof.json");
-        quorate("member prove-key --key " + host.file(keyFile) + " --passphrase-file " + host.file("passphrase")
-                + " --role " + role + " --member " + host.name + (role.equals("owner") ? "" : " --owner " + owner)
-                + " --out " + proof);
-        return proof;
+    /** The node of a newcomer is refused until a quorum has admitted it. It then catches up and joins. */
+    private void admit(String name, String... quorum) throws Exception {
+        Machine newcomer = newMember(name);
+        configure(newcomer);
+        long refusals = logged("refused by the peer");
+        // It has no bootnodes, and finds the founders by the addresses in their member files.
+        newcomer.start(bothVersions);
+        await("the refusal of the unknown node", () -> logged("refused by the peer") > refusals);
+
+        String proposed = at(quorum[0])
+                .follow(block("proposal new --admit")
+                        .replace("org-e.json", newcomer.file(name + ".json").toString()));
+        assertThat(proposed)
+                .contains("admit member " + name, "approved: " + quorum[0] + "\n", "missing:  " + quorum[1]);
+        approve(proposed, Arrays.copyOfRange(quorum, 1, quorum.length));
+
+        newcomer.awaitBlockAbove(at("org-a").height());
+        assertThat(newcomer.follow(block("validator join")))
+                .containsPattern("is active from (epoch \\d+|a later epoch)");
+        await(
+                name + " in the set",
+                () -> at("org-a").client().validators("name").contains(name));
+        awaitVoting(newcomer);
+    }
+
+    private void rotateTheConsensusKey(Machine machine) throws Exception {
+        String said = machine.follow(block("key rotate"));
+        Matcher key =
+                Pattern.compile("key ([0-9a-f]{64}) is active from epoch \\d+").matcher(said);
+        assertThat(key.find()).as(said).isTrue();
+
+        await(
+                "a vote with the new key",
+                () -> at("org-a")
+                        .client()
+                        .result("consensus.validators", Map.of())
+                        .path("validators")
+                        .valueStream()
+                        .anyMatch(validator ->
+                                validator.path("publicKey").asText().equals(key.group(1))
+                                        && validator.path("name").asText().equals(machine.name())
+                                        && validator.has("lastVote")));
+    }
+
+    private void upgradeWithOneNodeLate(Path jar) throws Exception {
+        Machine first = at("org-a");
+        Machine late = at("org-c");
+        approve(first.succeed("proposal new --upgrade escrow-2 --module " + jar + AS_OWNER), "org-b", "org-d", "org-e");
+        await(
+                "the warning of a node without the jar",
+                () -> logged("upgrade escrow-2 needs version 2 of module escrow") > 0);
+        await("the upgrade in the status", () -> late.run("status").out().contains("escrow-2"));
+        assertThat(balance(first, "org-e")).isZero();
+
+        upgrade(at("org-b"));
+        upgrade(at("org-d"));
+        await("the migration", () -> balance(first, "org-e") == 7);
+        long upgraded = first.height();
+        first.awaitBlockAbove(upgraded + 5);
+        assertThat(late.client().height()).as("it serves what it has").isBetween(1L, upgraded);
+        late.client()
+                .await(
+                        "the upgrade in /health",
+                        () -> late.client().get("/health").body().contains("escrow-2"));
+        upgrade(late);
+    }
+
+    /** Restarts a validator with both jars. The next one may stop only once this one votes again. */
+    private void upgrade(Machine machine) throws InterruptedException {
+        machine.close();
+        machine.start(bothVersions);
+        awaitVoting(machine);
+    }
+
+    /** It keeps writing, proposes to expel another member, changes its owner key halfway, and keeps its node running. */
+    private void expelAMemberThatResists() throws Exception {
+        Machine rogue = at("org-d");
+        try (WriteLoad flood = new WriteLoad(client("org-b"), "org-d", rogue.key(OPERATOR_KEY))) {
+            String proposed = at("org-a").follow(block("proposal new --expel"));
+            assertThat(proposed).containsPattern("expel .*org-d");
+            String revenge = id(rogue.succeed("proposal new --expel org-a" + AS_OWNER));
+            String newOwner = "new-" + OPERATOR_KEY;
+            rogue.succeed("key generate --purpose account --base-path new-data --passphrase-file passphrase");
+            rogue.succeed("member prove-key --key-file " + newOwner
+                    + " --passphrase-file passphrase --role owner --member org-d --out owner-proof.json");
+            rogue.succeed("member replace-owner owner-proof.json" + AS_OWNER);
+            rogue.succeed("proposal approve " + revenge + " --owner-key " + newOwner + " --passphrase-file passphrase");
+            approve(proposed, "org-b", "org-c", "org-e");
+
+            awaitSet("org-a", "org-b", "org-c", "org-e");
+            flood.awaitWrites();
+            assertThatThrownBy(flood::finish).hasMessageContaining("member org-d, which was expelled");
+            await(
+                    "the end of its connections",
+                    () -> !at("org-a").succeed("peers").contains("org-d"));
+            assertThat(at("org-a").succeed("proposal show " + revenge)).contains("open");
+        }
+        rogue.close();
+    }
+
+    /** In the end only validators that genesis does not know sign. */
+    private void replaceTheFounders() throws Exception {
+        admit("org-f", "org-a", "org-b", "org-c");
+        for (String founder : FOUNDERS.subList(0, 3)) {
+            assertThat(at(founder).follow(block("validator leave"))).contains("out of the set");
+        }
+        awaitSet("org-e", "org-f");
+        assertThatThrownBy(() -> at("org-b").follow(block("validator join"))).hasMessageContaining("MEMBER_LEFT");
+        at("org-e").awaitBlockAbove(at("org-e").height() + 3);
     }
 
     private void changeTheBlockInterval() throws Exception {
-        decide("--set block-interval=400ms", "org-b", "org-c", "org-d", "org-e");
-
-        await("the new block interval", () -> blockInterval(host("org-c")) == 400);
+        String said = at("org-e").follow(block("proposal parameters"));
+        assertThat(said).containsPattern("block.interval.*200");
+        approve(said, "org-f");
+        await("the new block interval", () -> blockInterval(at("org-c")) == 500);
     }
 
-    private static long blockInterval(Host host) throws InterruptedException {
-        return host.read("chain.parameters", Map.of())
+    /** It is a second node of org-e, which genesis does not know, and has the first as its only bootnode. */
+    private void syncANewNodeFromGenesis(int writes) throws Exception {
+        Machine sponsor = at("org-e");
+        assertThat(sponsor.follow(addKey(sponsor))).contains("add node key ");
+        Machine archive = new Machine(directory, "archive");
+        machines.put("archive", archive);
+        configure(archive);
+        Files.move(sponsor.file("second-data"), archive.file("data"));
+        Files.copy(sponsor.file("passphrase"), archive.file("passphrase"), StandardCopyOption.COPY_ATTRIBUTES);
+        Map<String, String> settings = new HashMap<>(bothVersions);
+        settings.putAll(Map.of(
+                "validator", "false", "bootnodes", sponsor.node().address().toString()));
+        archive.start(settings);
+        archive.awaitBlockAbove(sponsor.height());
+
+        assertThat(archive.client()
+                        .results(
+                                "kv.get",
+                                IntStream.range(0, writes)
+                                        .mapToObj(
+                                                number -> Map.of("key", "org-a/load-" + number, "consistency", "stale"))
+                                        .toList()))
+                .allMatch(found -> found.path("value").asText().equals("x"));
+        assertThat(balance(archive, "org-e")).isEqualTo(7);
+        assertThat(blockInterval(archive)).isEqualTo(500);
+        assertThat(archive.client()
+                        .result("chain.head", Map.of())
+                        .path("oldestHeight")
+                        .asLong(-1))
+                .isBetween(0L, 1L);
+        archive.client().assertNobodyIsPunished();
+    }
+
+    // ---- the steps of the page
+
+    /** The block of the page that begins with this command. */
+    private String block(String command) {
+        String found = blocks.stream()
+                .filter(block -> block.startsWith("quorate " + command))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(PAGE + " has no block for quorate " + command));
+        followed.add(found);
+        return found.strip();
+    }
+
+    /** A new organisation chooses its passphrases and writes its member file. */
+    private Machine newMember(String name) throws IOException, InterruptedException {
+        Machine machine = new Machine(directory, name);
+        machines.put(name, machine);
+        for (Path file : List.of(machine.file("passphrase"), machine.file("owner-passphrase"))) {
+            Files.setPosixFilePermissions(
+                    Files.writeString(file, "the passphrase in " + file + "\n"),
+                    PosixFilePermissions.fromString("rw-------"));
+        }
+        machine.follow(block("member new")
+                .replace("/dns4/node.org-a.example/tcp/30333", machine.address())
+                .replace("org-a", name));
+        return machine;
+    }
+
+    /** Gives a machine the genesis file, and the page's settings except those that {@code genesis verify} prints. */
+    private void configure(Machine machine) throws IOException {
+        // This copies nothing if the machine is that of org-a.
+        Files.copy(at("org-a").file("genesis.json"), machine.file("genesis.json"));
+        Files.writeString(
+                machine.file("node.toml"),
+                Document.of(PAGE)
+                        .blocks("toml")
+                        .get(0)
+                        .replaceAll("(?m)^(owner|bootnodes) = .*\n", "")
+                        .replace("org-a", machine.name()));
+    }
+
+    /** The lines that add the key of a second node to a member. */
+    private String addKey(Machine machine) throws InterruptedException {
+        String owner = machine.client()
+                .result("member.get", Map.of("name", machine.name()))
+                .at("/member/owner")
+                .asText();
+        return block("key generate").replace("org-a", machine.name()).replace("OWNERKEY", owner);
+    }
+
+    /** These members approve a proposal, and only the last approval executes it. The node of org-a carries them. */
+    private void approve(String proposed, String... members) throws IOException, InterruptedException {
+        String said = "";
+        for (String member : members) {
+            assertThat(said).doesNotContain("executed");
+            said = at(member).follow(block("proposal show").replace("ID", id(proposed)), at("org-a"));
+        }
+        assertThat(said).contains("status:   executed");
+    }
+
+    /** The id in the output of {@code proposal new}. */
+    private static String id(String proposed) {
+        Matcher id = Pattern.compile("(?m)^proposal (\\p{XDigit}{64})$").matcher(proposed);
+        assertThat(id.find()).as(proposed).isTrue();
+        return id.group(1);
+    }
+
+    // ---- the nodes
+
+    private Machine at(String name) {
+        return machines.get(name);
+    }
+
+    private QuorateClient client(String name) {
+        return new QuorateClient(
+                RpcClient.at(at(name).client().url().toString()).connection());
+    }
+
+    private static long blockInterval(Machine machine) throws InterruptedException {
+        return machine.client()
+                .result("chain.parameters", Map.of("consistency", "stale"))
                 .findPath("blockIntervalMillis")
                 .asLong();
     }
 
-    private void upgradeWithOneNodeLate() throws Exception {
-        Host late = host("org-c");
-        decide("--upgrade escrow-2 --module " + secondVersion, "org-a", "org-b", "org-d", "org-e");
-        await(
-                "the warning of the late node",
-                () -> late.log().contains("upgrade escrow-2 needs version 2 of module escrow"));
-        assertThat(late.run("status")).contains("escrow-2");
-        assertThat(balance(host("org-a"), "org-e")).isZero();
-
-        host("org-e").awaitVoting();
-        host("org-b").upgrade();
-        host("org-d").upgrade();
-        await("the migration", () -> balance(host("org-a"), "org-e") == 7);
-
-        long upgraded = host("org-a").height();
-        await("blocks without the late node", () -> host("org-a").height() > upgraded + 5);
-        assertThat(late.height()).as("it serves what it has").isBetween(1L, upgraded);
-        assertThat(late.rpc.get("/health").body()).contains("escrow-2");
-        late.upgrade();
-    }
-
-    private static long balance(Host host, String member) throws InterruptedException {
-        return host.read("module.query", Map.of("module", "escrow", "query", Map.of("balance", member)))
+    private static long balance(Machine machine, String member) throws InterruptedException {
+        return machine.client()
+                .result(
+                        "module.query",
+                        Map.of("module", "escrow", "query", Map.of("balance", member), "consistency", "stale"))
                 .findPath("amount")
                 .asLong();
     }
 
-    /** It writes without pause, proposes to expel another, changes its owner key halfway, and keeps its node running. */
-    private void expelAMemberThatResists() throws Exception {
-        Host rogue = host("org-d");
-        Signer operator = rogue.key("data/keystore/account.json");
-        Future<?> flood = clients.submit(() -> {
-            QuorateClient client = host("org-b").client();
-            while (true) {
-                put(client, operator, "org-d/noise");
-            }
-        });
-        String id = propose("--expel org-d", "org-a");
-        String revenge = propose("--expel org-a", "org-d");
-        quorate("key generate --purpose account --base-path " + rogue.file("new") + " --passphrase-file "
-                + rogue.file("passphrase"));
-        rogue.asOwner("member replace-owner " + prove(rogue, "new/keystore/account.json", "owner"));
-        rogue.ownerKey = "new/keystore/account.json";
-        rogue.asOwner("proposal approve " + revenge);
-
-        approve(id, "org-b", "org-c", "org-e");
-
-        assertThatThrownBy(flood::get).hasMessageContaining("member org-d, which was expelled");
-        awaitSet("org-a", "org-b", "org-c", "org-e");
-        await("the end of its connections", () -> !host("org-a").run("peers").contains("org-d"));
-        assertThat(host("org-a").run("proposal show " + revenge)).contains("open");
-        rogue.process.kill();
+    private long logged(String part) {
+        return log.lines().stream().filter(line -> line.contains(part)).count();
     }
 
-    /** Its only bootnode is that of org-e, which genesis does not know. */
-    private void syncANewNodeFromGenesis() throws Exception {
-        Host fresh = new Host("archive");
-        Host sponsor = host("org-e");
-        Files.copy(
-                sponsor.file("passphrase"),
-                fresh.file("passphrase"),
-                StandardCopyOption.REPLACE_EXISTING,
-                StandardCopyOption.COPY_ATTRIBUTES);
-        quorate("key generate --purpose node" + fresh.keystore());
-        sponsor.asOwner("member add-key "
-                + prove(sponsor, fresh.file("data/keystore/node.json").toString(), "node"));
-        String bootnode = "/ip4/127.0.0.1/tcp/" + sponsor.port + "/p2p/"
-                + PeerIds.of(sponsor.key("data/keystore/node.json").publicKey());
-
-        fresh.start("--bootnodes " + bootnode, ESCROW, secondVersion);
-        fresh.awaitNewBlock();
-
-        assertThat(acknowledged).hasPositiveValue();
-        for (int number = 0; number < acknowledged.get(); number++) {
-            assertThat(fresh.read("kv.get", Map.of("key", "org-a/load-" + number))
-                            .path("value")
-                            .asText())
-                    .as("write %s", number)
-                    .isEqualTo("x");
-        }
-        assertThat(balance(fresh, "org-e")).isEqualTo(7);
-        assertThat(blockInterval(fresh)).isEqualTo(400);
-        assertThat(fresh.rpc.result("chain.head", Map.of()).path("oldestHeight").asLong(-1))
-                .isBetween(0L, 1L);
-        assertThat(fresh.rpc
-                        .result("consensus.evidence", Map.of())
-                        .path("penaltyCount")
-                        .asInt(-1))
-                .isZero();
-    }
-
-    // ---- load
-
-    /** Writes one new key after the other. Each must become final and succeed. */
-    private Void write() throws Exception {
-        Signer operator = host("org-a").key("data/keystore/account.json");
-        QuorateClient client = host("org-a").client();
-        while (!ended.get()) {
-            assertThat(put(client, operator, "org-a/load-" + acknowledged.get()))
-                    .isInstanceOf(Submission.Final.class);
-            acknowledged.incrementAndGet();
-        }
-        return null;
-    }
-
-    private Submission put(QuorateClient client, Signer sender, String key) throws Exception {
-        Operation put = new KvOperation.PutValue(key, Bytes.of(new byte[] {'x'}), Optional.empty());
-        Transaction transaction = new TransactionBuilder(
-                        GenesisFile.read(genesis).chain(), client.expiry(Duration.ofMinutes(5)))
-                .add(put)
-                .sign(sender);
-        return client.submit(transaction, Duration.ofMinutes(1));
-    }
-
-    // ---- commands
-
-    private void decide(String actions, String opener, String... others) {
-        approve(propose(actions, opener), others);
-    }
-
-    private String propose(String actions, String opener) {
-        return host(opener)
-                .asOwner("proposal new " + actions)
-                .lines()
-                .findFirst()
-                .orElseThrow()
-                .substring("proposal ".length());
-    }
-
-    private void approve(String id, String... members) {
-        String said = "";
-        for (String member : members) {
-            assertThat(said).doesNotContain("executed");
-            said = host(member).asOwner("proposal approve " + id);
-        }
-        assertThat(said).contains("executed");
-    }
-
-    private static String quorate(String line) {
-        CommandResult result = CommandResult.of(line.split(" ", -1));
-        assertThat(result.status()).as("%s: %s", line, result).isZero();
-        return result.out();
-    }
-
-    private Host host(String name) {
-        return hosts.get(name);
+    private void awaitVoting(Machine machine) throws InterruptedException {
+        machine.awaitBlockAbove(at("org-a").height());
+        await(
+                machine.name() + " to sign",
+                () -> machine.client()
+                        .result("consensus.health", Map.of())
+                        .path("signing")
+                        .asText()
+                        .equals("SIGNING"));
     }
 
     private void awaitSet(String... names) throws InterruptedException {
         await(
                 "the set " + List.of(names),
-                () -> List.of(names)
-                        .equals(host("org-a")
-                                .rpc
-                                .result("consensus.validators", Map.of())
-                                .path("validators")
-                                .findValuesAsText("name")));
+                () -> Set.copyOf(at("org-a").client().validators("name")).equals(Set.of(names)));
     }
 
     private void await(String what, Await.Condition condition) throws InterruptedException {
-        Await.until(what, hosts::toString, condition);
+        Await.until(what, machines::toString, condition);
     }
 
     /** The example's jar with version 2 of its module, whose migration gives org-e a balance. */

@@ -1,13 +1,13 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
-import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import io.quorate.cli.CommandResult;
+import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
+import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,21 +28,17 @@ class DashboardBrowserTest {
 
     @Test
     void theDashboardShowsTheNetworkLive(@TempDir Path directory) throws Exception {
-        try (TestNetwork testNetwork = new TestNetwork(directory, "local4", ALICE, BOB, CHARLIE, DAVE)) {
-            Member alice = testNetwork.member(ALICE);
-            Member bob = testNetwork.member(BOB);
-            Member charlie = testNetwork.member(CHARLIE);
-            Member dave = testNetwork.member(DAVE);
-            for (Member member : List.of(alice, bob, charlie)) {
-                testNetwork.start(member);
-            }
-            for (Member member : List.of(alice, bob, charlie)) {
-                testNetwork.awaitAnswer(member);
-            }
-            testNetwork.startByzantine(dave, "equivocate");
-            try (BrowserScript script = BrowserScript.start(installed, "network.js", alice)) {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).developmentChain("local4").prepare()) {
+            Map<String, String> ports = TestPorts.fixed();
+            String url = cluster.start("alice", ports).rpcUrl() + "/";
+            cluster.start("bob", Map.of());
+            cluster.start("charlie", Map.of());
+            ByzantineNode dave = ByzantineNode.start(cluster, DAVE, "equivocate");
+
+            try (BrowserScript script = BrowserScript.start(installed, "network.js", url)) {
                 script.awaitRequest("vote");
-                Rpc client = testNetwork.client(bob);
+                Rpc client = new Rpc(cluster.node("bob"));
                 for (String instance : List.of("one", "two", "three")) {
                     client.result("system.register", Map.of("instanceId", instance));
                 }
@@ -53,17 +49,19 @@ class DashboardBrowserTest {
                 vote(client, "two", "lunch", "soup");
                 script.done();
                 script.awaitRequest("stop all others");
-                for (Member member : List.of(bob, charlie, dave)) {
-                    testNetwork.process(member).kill();
-                }
+                cluster.stop("bob");
+                cluster.stop("charlie");
+                dave.close();
                 script.done();
                 script.awaitRequest("stop the node");
-                testNetwork.process(alice).kill();
+                cluster.stop("alice");
                 script.done();
                 script.awaitRequest("start the node");
-                testNetwork.start(alice);
+                cluster.start("alice", ports);
                 script.done();
                 script.awaitSuccess();
+            } finally {
+                dave.close();
             }
         }
     }
@@ -88,27 +86,29 @@ class DashboardBrowserTest {
     void behindNginxTheDashboardAsksForATokenAndKeepsItInItsTabUntilItIsRevoked(@TempDir Path directory)
             throws Exception {
         Path token = directory.resolve("token");
-        try (DevNode node = DevNode.start(directory, "--rpc-behind-proxy");
+        OperatorTokens.useTestDirectory();
+        Rpc node = new Rpc(TestPorts.free());
+        try (LogCapture log = new LogCapture("quorate", Level.INFO);
+                InProcessCluster cluster = InProcessCluster.in(directory)
+                        .developmentChain("dev")
+                        .setting("rpc-port", String.valueOf(node.url().getPort()))
+                        .setting("rpc-behind-proxy", "true")
+                        .start();
                 Nginx nginx = Nginx.start(
                         directory,
                         new TestAuthority(directory, "ca").issue("EC"),
-                        node.member().rpc())) {
+                        cluster.node("alice").rpcPort())) {
             CommandResult created = CommandResult.of(
-                    "token",
-                    "create",
-                    "viewer",
-                    "--scope=read",
-                    "--out=" + token,
-                    "--rpc=" + node.client().url());
+                    "token", "create", "viewer", "--scope=read", "--out=" + token, "--rpc=" + node.url());
             assertThat(created.status()).as(created.toString()).isZero();
             String secret = Files.readString(token).strip();
             try (BrowserScript script = BrowserScript.start(installed, "token.js", nginx.url(), secret)) {
                 script.awaitRequest("revoke the token");
-                node.client().result("token.revoke", Map.of("name", "viewer"));
+                node.result("token.revoke", Map.of("name", "viewer"));
                 script.done();
                 script.awaitSuccess();
             }
-            assertThat(node.process().out()).doesNotContain(secret);
+            assertThat(log.lines()).noneMatch(line -> line.contains(secret));
         }
     }
 }

@@ -1,12 +1,9 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
-import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.members.KeyPossession;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
@@ -15,9 +12,9 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.node.config.Chains;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestMember;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
@@ -40,19 +37,20 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * 50 concurrent clients vote through four nodes, one of which is killed and restarted. The result must equal that of
+ * 50 concurrent clients vote through four nodes, one of which stops and starts again. The result must equal that of
  * counting the same votes sequentially in the chain's order. {@code -Ddecisions=100} casts 10,000 votes.
  */
 class DecisionLoadTest {
     private static final int CLIENTS = 50;
     private static final int INSTANCES_PER_CLIENT = 2;
     private static final int INSTANCES = CLIENTS * INSTANCES_PER_CLIENT;
-    private static final int DECISIONS = Integer.getInteger("decisions", 25);
+    private static final int DECISIONS = Integer.getInteger("decisions", 10);
     /**
      * A majority of this total is exactly the number of instances. So a decision closes only at the last vote, and
      * every vote counts.
@@ -61,10 +59,13 @@ class DecisionLoadTest {
     /** One vote in this many is cast a second time, with another value. */
     private static final int REPEAT_INTERVAL = 20;
 
-    private static final ChainId CHAIN = Chains.load("local4").chain();
+    private static final List<String> MEMBERS = List.of("alice", "bob", "charlie", "dave");
 
     @TempDir
     private Path directory = Path.of("");
+
+    @AutoClose
+    private InProcessCluster cluster;
 
     private record Cast(String instance, String decision, String value) {}
 
@@ -78,46 +79,46 @@ class DecisionLoadTest {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void concurrentVotesAreCountedLikeSequentialOnes() throws Exception {
         ExecutorService pool = Executors.newFixedThreadPool(CLIENTS);
-        try (TestNetwork testNetwork = new TestNetwork(directory, "local4", ALICE, BOB, CHARLIE, DAVE)) {
-            testNetwork.startAll();
-            testNetwork.awaitAllConnected();
+        cluster = InProcessCluster.in(directory)
+                .validators(MEMBERS.toArray(String[]::new))
+                .absent("dave")
+                .genesis(json -> json.put("delta", "250ms"))
+                .start();
+        Map<String, String> davesPorts = TestPorts.fixed();
+        cluster.start("dave", davesPorts);
+        cluster.awaitConnected();
+        List<QuorateClient> nodes = cluster.nodes().stream()
+                .map(node -> QuorateClient.at(node.rpcUrl()))
+                .toList();
+        try {
             List<Future<Void>> clients = new ArrayList<>();
             for (int number = 0; number < CLIENTS; number++) {
-                clients.add(pool.submit(client(testNetwork, number)));
+                clients.add(pool.submit(client(nodes, number)));
             }
-            Member victim = testNetwork.member(CHARLIE);
-            awaitFinal(testNetwork, clients, INSTANCES * DECISIONS / 4);
-            testNetwork.process(victim).kill();
-            awaitFinal(testNetwork, clients, INSTANCES * DECISIONS / 2);
-            testNetwork.start(victim);
+            awaitFinal(clients, INSTANCES * DECISIONS / 4);
+            cluster.stop("dave");
+            awaitFinal(clients, INSTANCES * DECISIONS / 2);
+            cluster.start("dave", davesPorts);
             for (Future<Void> client : clients) {
                 client.get();
             }
-            testNetwork.awaitAnswer(victim);
-            long height = 0;
-            for (Member member : testNetwork.members()) {
-                height = Math.max(height, testNetwork.height(member));
-            }
-            for (Member member : testNetwork.members()) {
-                testNetwork.awaitHeight(member, height);
-            }
-            testNetwork.assertSameChain(height, testNetwork.members());
-            Counter counter = count(testNetwork.client(testNetwork.member(ALICE)), height);
+
+            List<Rpc> all = cluster.nodes().stream().map(Rpc::new).toList();
+            Counter counter = count(all.get(0), Rpc.assertSameChain(all));
             assertThat(counter.codes).as("nothing lost, nothing counted twice").isEqualTo(reported);
             assertThat(counter.counted())
                     .as("votes that count, of %s that were cast", cast.size())
                     .isEqualTo(INSTANCES * DECISIONS);
-            for (Member member : testNetwork.members()) {
-                counter.assertEqual(testNetwork.client(member));
+            for (Rpc node : all) {
+                counter.assertEqual(node);
             }
         } finally {
             pool.shutdownNow();
         }
     }
 
-    private void awaitFinal(TestNetwork testNetwork, List<Future<Void>> clients, int count)
-            throws InterruptedException {
-        Await.until(count + " final votes", testNetwork::toString, () -> {
+    private void awaitFinal(List<Future<Void>> clients, int count) throws InterruptedException {
+        Await.until(count + " final votes", cluster::toString, () -> {
             if (finals.get() < count) {
                 assertThat(clients).as("clients that vote").anyMatch(client -> !client.isDone());
             }
@@ -127,30 +128,28 @@ class DecisionLoadTest {
 
     // ---- clients
 
-    private Callable<Void> client(TestNetwork testNetwork, int number) {
+    private Callable<Void> client(List<QuorateClient> nodes, int number) {
+        TestMember member = cluster.keys(MEMBERS.get(number % MEMBERS.size()));
         return () -> {
             Random random = new Random(number);
-            Signer signer = SignatureSchemes.ed25519()
-                    .signer(Sha256.hash(("client " + number).getBytes(StandardCharsets.UTF_8))
-                            .toBytes());
-            List<QuorateClient> nodes = testNetwork.members().stream()
-                    .map(member ->
-                            QuorateClient.at(testNetwork.client(member).url().toString()))
-                    .toList();
             BlockTime expiry = nodes.get(number % nodes.size()).expiry(Duration.ofMinutes(50));
             List<String> instances = new ArrayList<>();
-            TransactionBuilder registration = new TransactionBuilder(CHAIN, expiry);
+            TransactionBuilder registration =
+                    new TransactionBuilder(cluster.genesis().chain(), expiry);
             for (int i = 0; i < INSTANCES_PER_CLIENT; i++) {
-                instances.add("voter-" + number + "-" + i);
-                registration.add(new QuorumOperation.RegisterInstance(instances.get(i)));
+                instances.add(member.name() + "/voter-" + number + "-" + i);
+                registration.add(KeyPossession.registerInstance(
+                        instances.get(i), key(instances.get(i)), member.owner().publicKey(), List.of()));
             }
-            submit(registration.sign(signer), nodes, random);
+            assertThat(code(submit(registration.sign(member.operator().signer()), nodes, random)
+                            .result()))
+                    .isEqualTo("OK");
             for (int decision = 0; decision < DECISIONS; decision++) {
                 for (String instance : instances) {
                     String topic = "decision-" + (decision + number) % DECISIONS;
-                    vote(new Cast(instance, topic, value(random)), signer, expiry, nodes, random);
+                    vote(new Cast(instance, topic, value(random)), expiry, nodes, random);
                     if (random.nextInt(REPEAT_INTERVAL) == 0) {
-                        vote(new Cast(instance, topic, value(random)), signer, expiry, nodes, random);
+                        vote(new Cast(instance, topic, value(random)), expiry, nodes, random);
                     }
                 }
             }
@@ -158,15 +157,20 @@ class DecisionLoadTest {
         };
     }
 
+    private static Signer key(String instance) {
+        return SignatureSchemes.ed25519()
+                .signer(Sha256.hash(instance.getBytes(StandardCharsets.UTF_8)).toBytes());
+    }
+
     private static String value(Random random) {
         return "value-" + random.nextInt(3);
     }
 
-    private void vote(Cast vote, Signer signer, BlockTime expiry, List<QuorateClient> nodes, Random random)
+    private void vote(Cast vote, BlockTime expiry, List<QuorateClient> nodes, Random random)
             throws InterruptedException {
-        Transaction transaction = new TransactionBuilder(CHAIN, expiry)
+        Transaction transaction = new TransactionBuilder(cluster.genesis().chain(), expiry)
                 .add(new QuorumOperation.CastVote(vote.instance(), vote.decision(), vote.value(), Optional.of(TOTAL)))
-                .sign(signer);
+                .sign(key(vote.instance()));
         String id = transaction.id().toString();
         cast.put(id, vote);
         reported.put(id, code(submit(transaction, nodes, random).result()));

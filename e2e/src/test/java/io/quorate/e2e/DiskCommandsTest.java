@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cli.CommandResult;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,31 +13,23 @@ class DiskCommandsTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private List<String> words(String line) {
-        return Stream.of(line.split(" "))
-                .map(word -> word.replace("DIR", directory.toString()))
-                .toList();
-    }
-
-    private String out(String line) {
-        CommandResult result = CommandResult.of(words(line).toArray(String[]::new));
-        assertThat(result.status()).as("%s: %s", line, result).isZero();
-        return result.out();
-    }
-
     @Test
     void aDiskIsVerifiedCopiedByASnapshotAndInspected() throws Exception {
         try (NodeProcess node = NodeProcess.start(
-                directory, "node", words("--chain dev --base-path DIR/old --port 0 --rpc-port 0 --halt-height 1"))) {
+                directory,
+                "node",
+                Commands.words(directory, "--chain dev --base-path DIR/old --port 0 --rpc-port 0 --halt-height 1"))) {
             assertThat(node.awaitEnd()).as(node.toString()).isZero();
         }
 
-        assertThat(out("verify --chain dev --base-path DIR/old")).startsWith("valid: ");
-        assertThat(out("snapshot list --base-path DIR/old")).startsWith("no snapshots yet");
-        out("snapshot export --chain dev --base-path DIR/old --out DIR/file");
-        assertThat(out("snapshot verify --chain dev --in DIR/file"))
+        assertThat(Commands.succeed(directory, "verify --chain dev --base-path DIR/old"))
+                .startsWith("valid: ");
+        assertThat(Commands.succeed(directory, "snapshot list --base-path DIR/old"))
+                .startsWith("no snapshots yet");
+        Commands.succeed(directory, "snapshot export --chain dev --base-path DIR/old --out DIR/file");
+        assertThat(Commands.succeed(directory, "snapshot verify --chain dev --in DIR/file"))
                 .startsWith("valid: the complete state of block 1 ");
-        out("snapshot import --chain dev --base-path DIR/new --in DIR/file");
+        Commands.succeed(directory, "snapshot import --chain dev --base-path DIR/new --in DIR/file");
 
         try (RandomAccessFile journal =
                 new RandomAccessFile(directory.resolve("old/journal/current").toFile(), "rw")) {
@@ -52,10 +42,12 @@ class DiskCommandsTest {
 
         int port = TestPorts.free();
         try (NodeProcess inspect = NodeProcess.start(
-                directory, "inspect", words("inspect --chain dev --base-path DIR/new --rpc-port " + port))) {
+                directory,
+                "inspect",
+                Commands.words(directory, "inspect --chain dev --base-path DIR/new --rpc-port " + port))) {
             Await.until("the server", inspect::toString, () -> inspect.out().contains("serving"));
 
-            assertThat(out("top --rpc http://127.0.0.1:" + port))
+            assertThat(Commands.succeed(directory, "top --rpc http://127.0.0.1:" + port))
                     .contains("a stopped node", "height 1,", "waiting for nothing");
             assertThat(CommandResult.of("register", "one", "--rpc", "http://127.0.0.1:" + port)
                             .err())

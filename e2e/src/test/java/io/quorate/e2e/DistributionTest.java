@@ -3,6 +3,7 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,12 +41,13 @@ class DistributionTest {
     /** Makes a decision, and writes its receipt and the genesis file. */
     private static void decide(Path directory, Path receipt) throws Exception {
         Files.write(receipt.resolveSibling("genesis.json"), Chains.bytes("dev"));
-        try (DevNode node = DevNode.start(directory).atHeight(1)) {
-            node.client().result("system.register", Map.of("instanceId", "bare"));
-            node.client()
-                    .result(
-                            "system.quorum.vote",
-                            Map.of("instanceId", "bare", "decision", "bare", "value", "yes", "totalInstances", 1));
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).developmentChain("dev").start()) {
+            Rpc node = new Rpc(cluster.node("alice"));
+            node.result("system.register", Map.of("instanceId", "bare"));
+            node.result(
+                    "system.quorum.vote",
+                    Map.of("instanceId", "bare", "decision", "bare", "value", "yes", "totalInstances", 1));
             CommandResult fetched = CommandResult.of(
                     "receipt",
                     "--decision",
@@ -53,7 +55,7 @@ class DistributionTest {
                     "--out",
                     receipt.toString(),
                     "--rpc",
-                    node.client().url().toString());
+                    node.url().toString());
             assertThat(fetched.status()).as(fetched.toString()).isZero();
         }
     }

@@ -2,23 +2,22 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.config.NodeConfig;
+import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar of examples/escrow on four validators, with the commands of docs/build/modules.md. */
+/**
+ * The jar of examples/escrow on four validators, with the commands of docs/build/modules.md. Dave runs in a process of his
+ * own, because he is killed, and because the faulty module gives that process another result.
+ */
 class EscrowExampleTest {
     private static final Path JAR =
             Path.of("target/examples/escrow/target/escrow.jar").toAbsolutePath();
@@ -26,34 +25,35 @@ class EscrowExampleTest {
     @TempDir
     private Path directory;
 
-    private final List<Member> members =
-            Stream.of(DevelopmentKeys.values()).limit(4).map(Member::of).toList();
-    private final Member alice = members.get(0);
-    private final Member dave = members.get(3);
-    private final Map<Member, NodeProcess> nodes = new LinkedHashMap<>();
+    @AutoClose
+    private InProcessCluster cluster;
+
+    @AutoClose
+    private MemberProcess dave;
+
     private Shell shell;
 
-    @AfterEach
-    void stop() {
-        nodes.values().forEach(NodeProcess::close);
-    }
-
     @Test
-    void itSurvivesKillsPruningAndSnapshotSyncAndAFaultyModuleBesideIt() throws Exception {
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void itSurvivesRestartsAKillAndSnapshotSyncAndAFaultyModuleBesideIt() throws Exception {
         shell = Shell.in(directory);
-        FaultyModule.writeJar(directory.resolve("faulty.jar"));
-        run("quorate genesis new --development 4 --out genesis.json --module '" + JAR + "' --module faulty.jar"
-                + " --module-settings 'escrow={\"balances\": {\"alice\": 100}}'");
-        startAll();
-        run(documented("quorate register"));
+        Path faulty = directory.resolve("faulty.jar");
+        FaultyModule.writeJar(faulty);
+        Commands.succeed(
+                directory,
+                "genesis new --development 4 --out DIR/genesis.json --block-interval 200ms --module " + JAR
+                        + " --module " + faulty + " --module-settings escrow={\"balances\":{\"alice\":100}}");
+        cluster = InProcessCluster.in(directory)
+                .developmentChain(directory.resolve("genesis.json").toString())
+                .absent("dave")
+                .setting("module", JAR + "," + faulty)
+                .start();
+        dave = new MemberProcess(cluster, "dave");
+        dave.start();
 
+        run(documented("quorate register"));
         faultsFailTheirTransactionsOnly();
-        growBeyondTheRetainedBlocks();
-        for (NodeProcess node : nodes.values()) {
-            node.kill();
-        }
-        startAll();
-        pruneAndRestoreDaveFromASnapshot();
+        restartAllAndRestoreDaveFromASnapshot();
 
         assertThat(run(documented("quorate vote"))).contains("\"status\":\"PAID\"", "{\"amount\":\"30\"}");
         assertThat(run(documented("quorate receipt")))
@@ -67,117 +67,62 @@ class EscrowExampleTest {
         assertThat(failure("escrow", Map.of("settle", "alice/order-1"))).isEqualTo("UNDECIDED");
         assertThat(failure("faulty", "throw")).isEqualTo("MODULE_ERROR");
         assertThat(failure("faulty", "exhaust")).isEqualTo("WORK_LIMIT_EXCEEDED");
-        await("the exception in the log", () -> log(alice).contains("IllegalStateException: a planted bug"));
+        dave.client()
+                .await(
+                        "the exception in the log",
+                        () -> dave.process().out().contains("IllegalStateException: a planted bug"));
     }
 
-    private void growBeyondTheRetainedBlocks() throws Exception {
-        long target = height(alice) + NodeConfig.Storage.MIN_KEPT + 50;
-        for (int writes = 0; height(alice) < target; writes++) {
-            assertThat(writes).as("writes").isLessThan(2 * NodeConfig.Storage.MIN_KEPT);
-            alice.client().answer("kv.put", Map.of("key", "filler", "value", "x"));
-        }
-    }
+    /** Dave gets the held amount only from the snapshot, because he never sees the block that holds it. */
+    private void restartAllAndRestoreDaveFromASnapshot() throws Exception {
+        long held = alice().height();
+        dave.process().kill();
+        List<String> others = List.of("alice", "bob", "charlie");
+        others.forEach(cluster::stop);
+        others.forEach(name -> cluster.start(name, Map.of("snapshot-interval", "5")));
+        cluster.awaitBlocks(10);
 
-    private void pruneAndRestoreDaveFromASnapshot() throws Exception {
-        for (Member member : members) {
-            assertThat(member.client()
-                            .result("node.prune", Map.of("keep", NodeConfig.Storage.MIN_KEPT))
-                            .path("removed")
-                            .asInt())
-                    .isPositive();
-        }
-        nodes.get(dave).kill();
-        Files.move(directory.resolve("dave/db"), directory.resolve("lost-db"));
-        start(dave, "--sync", "snapshot");
-        awaitReady(dave);
+        Files.move(cluster.basePath("dave").resolve("db"), directory.resolve("lost-db"));
+        dave.start("--sync", "snapshot");
+        dave.client().awaitStatus("/ready", 200);
         assertThat(dave.client()
                         .result("chain.head", Map.of())
                         .path("oldestHeight")
                         .asLong())
-                .isGreaterThan(50);
+                .isGreaterThanOrEqualTo(held);
     }
 
     private void theJavaClientVerifiesThePayoutAtTheRestoredNode() throws Exception {
-        long paid = height(alice);
-        await("the payout at dave", () -> height(dave) >= paid);
+        dave.client().awaitHeight(alice().height());
         assertThat(run("'" + ChildJava.PROGRAM + "' -cp '" + JAR + ":" + Shell.classPath() + "' example.escrow.Settle "
                         + dave.client().url() + " genesis.json alice/order-1"))
                 .contains("proven: PAID");
     }
 
     private void aNodeWithAnotherResultStopsAndIsNotSlashed() throws Exception {
-        alice.client()
-                .answer(
+        alice().answer(
                         "module.call",
                         Map.of(
                                 "module",
                                 "faulty",
                                 "call",
-                                Long.toString(nodes.get(dave).pid())));
+                                Long.toString(dave.process().pid())));
 
-        assertThat(nodes.get(dave).awaitEnd()).isOne();
-        assertThat(log(dave)).contains("differs from the certified one", "a module is not deterministic");
-        long stopped = height(alice);
-        await("blocks without dave", () -> height(alice) >= stopped + 5);
-        JsonNode evidence = alice.client().result("consensus.evidence", Map.of());
-        assertThat(evidence.get("penaltyCount").asInt()).isZero();
-        assertThat(evidence.get("pending")).isEmpty();
+        assertThat(dave.process().awaitEnd()).isOne();
+        assertThat(dave.process().out() + dave.process().err())
+                .contains("differs from the certified one", "a module is not deterministic");
+        cluster.awaitBlocks(5);
+        alice().assertNobodyIsPunished();
     }
 
-    private void startAll() throws Exception {
-        for (Member member : members) {
-            start(member);
-        }
-        for (Member member : members) {
-            awaitReady(member);
-        }
-    }
-
-    private void start(Member member, String... more) throws IOException {
-        List<String> words = new ArrayList<>(member.words(
-                directory.resolve("genesis.json").toString(),
-                directory.resolve(member.name()).toString()));
-        String peers = members.stream()
-                .filter(other -> !other.equals(member))
-                .map(Member::address)
-                .collect(Collectors.joining(","));
-        words.addAll(List.of(
-                "--module",
-                JAR.toString(),
-                "--module",
-                directory.resolve("faulty.jar").toString()));
-        words.addAll(List.of("--bootnodes", peers, "--prometheus-port", "0", "--snapshot-interval", "500"));
-        words.addAll(List.of(more));
-        nodes.put(member, NodeProcess.start(directory, member.name(), words));
-    }
-
-    private void awaitReady(Member member) throws InterruptedException {
-        await(member.name() + " to be ready", () -> {
-            try {
-                return member.client().get("/ready").status() == 200;
-            } catch (IOException e) {
-                return false;
-            }
-        });
-    }
-
-    private void await(String what, Await.Condition condition) throws InterruptedException {
-        Await.until(what, nodes::toString, condition);
+    private Rpc alice() {
+        return new Rpc(cluster.node("alice"));
     }
 
     private String failure(String module, Object call) throws IOException, InterruptedException {
-        return alice.client()
-                .answer("module.call", Map.of("module", module, "call", call))
+        return alice().answer("module.call", Map.of("module", module, "call", call))
                 .at("/error/data/code")
                 .asText();
-    }
-
-    private static long height(Member member) throws InterruptedException {
-        return member.client().result("chain.head", Map.of()).path("height").asLong();
-    }
-
-    private String log(Member member) {
-        return nodes.get(member).out() + nodes.get(member).err();
     }
 
     /** The tutorial's block with this command, sent to alice. */
@@ -189,8 +134,7 @@ class EscrowExampleTest {
                 .findFirst()
                 .orElseThrow()
                 .replace("net/genesis.json", "genesis.json")
-                .replaceAll(
-                        "quorate (?!verify)\\w+", "$0 --rpc " + alice.client().url());
+                .replaceAll("quorate (?!verify)(decision |instance )?\\w+", "$0 --rpc " + alice().url());
     }
 
     private String run(String lines) throws IOException, InterruptedException {

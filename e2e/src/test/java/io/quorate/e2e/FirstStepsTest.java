@@ -9,10 +9,12 @@ import io.quorate.cli.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,51 +27,46 @@ class FirstStepsTest {
     @TempDir
     private Path directory = Path.of("");
 
+    private final List<Member> members = List.of(Member.of(ALICE), Member.of(BOB), Member.of(CHARLIE));
+    private final List<NodeProcess> processes = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        processes.forEach(NodeProcess::close);
+    }
+
     /** Bob starts before his bootnode Alice. */
     @Test
     void theDocumentedCommandLinesWorkInAnyOrderAndTheThirdValidatorCatchesUp() throws Exception {
-        try (TestNetwork testNetwork = new TestNetwork(directory, "local", ALICE, BOB, CHARLIE)) {
-            Document page = Document.of("start.md");
-            List<List<String>> blocks = page.blocks("sh").stream()
-                    .map(block ->
-                            withFreePorts(block, testNetwork.members()).lines().toList())
-                    .toList();
-            assertThat(blocks).hasSize(6);
-            List<String> nodes = blocks.get(1);
-            Member alice = testNetwork.member(ALICE);
-            Member charlie = testNetwork.member(CHARLIE);
-            List<Member> two = List.of(testNetwork.member(BOB), alice);
-            for (Member member : two) {
-                start(testNetwork, member, nodes);
-            }
-            for (Member member : two) {
-                testNetwork.awaitAnswer(member);
-                testNetwork.awaitHeight(member, 5);
-            }
+        Document page = Document.of("start.md");
+        List<List<String>> blocks = page.blocks("sh").stream()
+                .map(block -> withFreePorts(block, members).lines().toList())
+                .toList();
+        assertThat(blocks).hasSize(6);
 
-            start(testNetwork, charlie, nodes);
-            testNetwork.awaitAnswer(charlie);
-            long height = testNetwork.height(alice);
-            testNetwork.awaitHeight(charlie, height);
-            // Now charlie takes part: blocks after its arrival are final on all three.
-            for (Member member : testNetwork.members()) {
-                testNetwork.awaitHeight(member, height + 2);
-            }
-            testNetwork.assertSameChain(height + 2, testNetwork.members());
-            // No metrics port was given, so each node picked the next free one and logged it.
-            assertThat(testNetwork.members().stream().map(testNetwork::process).map(FirstStepsTest::metricsPort))
-                    .doesNotHaveDuplicates();
+        Rpc bob = start(1, blocks.get(1));
+        Rpc alice = start(0, blocks.get(1));
+        alice.awaitHeight(2);
+        Rpc charlie = start(2, blocks.get(1));
+        charlie.awaitHeight(alice.height());
+        // No metrics port was given, so each node picked the next free one and logged it.
+        Await.until(
+                "the metrics ports",
+                processes::toString,
+                () -> processes.stream()
+                        .allMatch(process -> METRICS.matcher(process.out()).find()));
+        assertThat(processes.stream().map(FirstStepsTest::metricsPort)).doesNotHaveDuplicates();
 
-            assertThat(post(blocks.get(2))).contains("instance-1", "instance-2", "instance-3");
-            assertThat(post(blocks.get(3))).contains("\"finalDecision\":\"yes\"");
-            testNetwork.awaitHeight(charlie, testNetwork.height(testNetwork.member(BOB)));
-            assertThat(post(blocks.get(4))).contains("DECIDED", "instance-1", "instance-2");
-            List<String> proof = blocks.get(5);
-            assertThat(proof).hasSize(2);
-            run(proof.get(0));
-            stopsCleanly(testNetwork);
-            Walkthrough.assertShows(run(proof.get(1)), page.blocks("text").get(0));
-        }
+        assertThat(post(blocks.get(2))).contains("instance-1", "instance-2", "instance-3");
+        assertThat(post(blocks.get(3))).contains("\"finalDecision\":\"yes\"");
+        Rpc.assertSameChain(List.of(alice, bob, charlie));
+        assertThat(post(blocks.get(4))).contains("DECIDED", "instance-1", "instance-2");
+
+        List<String> proof = blocks.get(5);
+        assertThat(proof).hasSize(2);
+        run(proof.get(0));
+        assertAllStopCleanly();
+        Walkthrough.assertShows(run(proof.get(1)), page.blocks("text").get(0));
     }
 
     private static String withFreePorts(String block, List<Member> members) {
@@ -90,9 +87,12 @@ class FirstStepsTest {
                 .toList();
     }
 
-    private void start(TestNetwork testNetwork, Member member, List<String> lines) throws IOException {
-        String line = lines.get(testNetwork.members().indexOf(member));
-        testNetwork.startExactly(member, arguments(line + " --exit-with-parent"));
+    private Rpc start(int index, List<String> lines) throws IOException {
+        Member member = members.get(index);
+        NodeProcess process =
+                NodeProcess.start(directory, member.name(), arguments(lines.get(index) + " --exit-with-parent"));
+        processes.add(process);
+        return new Rpc(member.rpc(), process);
     }
 
     private String run(String line) {
@@ -121,9 +121,7 @@ class FirstStepsTest {
     }
 
     /** Stops all three at once, like a machine that shuts down. */
-    private static void stopsCleanly(TestNetwork testNetwork) throws InterruptedException {
-        List<NodeProcess> processes =
-                testNetwork.members().stream().map(testNetwork::process).toList();
+    private void assertAllStopCleanly() throws InterruptedException {
         processes.forEach(NodeProcess::requestStop);
         for (NodeProcess process : processes) {
             assertThat(process.awaitEnd()).as(process.toString()).isZero();
@@ -134,8 +132,10 @@ class FirstStepsTest {
 
     @Test
     void theDevChainRunsWithOneValidator() throws Exception {
-        try (DevNode alice = DevNode.start(directory).atHeight(3)) {
-            NodeProcess process = alice.process();
+        int port = TestPorts.free();
+        List<String> words = List.of("--chain=dev", "--tmp", "--port=0", "--rpc-port=" + port, "--exit-with-parent");
+        try (NodeProcess process = NodeProcess.start(directory, "dev", words)) {
+            new Rpc(port, process).awaitHeight(1);
             assertThat(process.err()).isEmpty();
             assertThat(temporaryBasePaths(process)).hasSize(1);
 

@@ -2,17 +2,15 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.network.p2p.identity.PeerIds;
-import io.quorate.node.config.Chains;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestMember;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.signer.SignerHome;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +37,9 @@ class HardwareSignerTest {
 
     private static final int KILLS = Integer.getInteger("signer.kills", 4);
     private static final int CLIENT_PAUSE_MS = 40;
-    private static final DevelopmentKeys DAVE = DevelopmentKeys.DAVE;
+
+    /** The second node key is that of the spare node. */
+    private static final TestMember DAVE = TestMember.of("dave", 2);
 
     @TempDir
     Path directory;
@@ -47,28 +47,34 @@ class HardwareSignerTest {
     private final Random random = new Random(Long.getLong("seed", 1));
     private final int port = TestPorts.free();
     private final Rpc signerHttp = new Rpc(TestPorts.free());
-    private final Member spare = Member.of(DevelopmentKeys.EVE);
+
     private final Map<String, NodeProcess> processes = new TreeMap<>();
     private final AtomicInteger acknowledged = new AtomicInteger();
     private final SignedVotes signed = new SignedVotes();
     private final ExecutorService clients = Executors.newCachedThreadPool();
-    private TestNetwork network;
+    private InProcessCluster cluster;
+    private MemberProcess dave;
+    private MemberProcess spare;
     private Shell shell;
     private List<String> page;
 
     @BeforeEach
     void makeToken() throws Exception {
         Programs.require("softhsm2-util", "apt-get install softhsm2");
-        network = new TestNetwork(
-                directory, "local4", DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE, DAVE);
+        cluster = InProcessCluster.in(directory)
+                .validators("alice", "bob", "charlie")
+                .absentValidator(DAVE, 100)
+                .prepare();
+        dave = new MemberProcess(cluster, "dave");
+        spare = new MemberProcess(cluster, "spare");
         shell = Shell.in(directory);
         page = Document.of(PAGE).blocks("sh").stream()
                 .map(block -> block.strip()
-                        .replace("ACCOUNT", DAVE.account().publicKey().toHex())
-                        .replace("OLDKEY", DAVE.validator().publicKey().toHex()))
+                        .replace("ACCOUNT", DAVE.owner().publicKey().toHex())
+                        .replace("OLDKEY", DAVE.consensus().publicKey().toHex()))
                 .toList();
         assertThat(page).as("the blocks that this test runs").hasSize(3);
-        Files.write(directory.resolve("genesis.json"), Chains.bytes("local4"));
+
         succeed(
                 "umask 077; mkdir tokens; echo directories.tokendir = $PWD/tokens >softhsm.conf; echo 123456 >pin; echo secret >passphrase");
         succeed("softhsm2-util --init-token --free --label quorate --pin 123456 --so-pin 654321");
@@ -78,7 +84,7 @@ class HardwareSignerTest {
     void stop() {
         clients.shutdownNow();
         processes.values().forEach(NodeProcess::close);
-        network.close();
+        cluster.close();
     }
 
     @Test
@@ -99,18 +105,17 @@ class HardwareSignerTest {
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aValidatorMovesToATokenAndNeverEquivocatesWhileItsNodesAndSignerAreKilled() throws Exception {
-        Member dave = network.member(DAVE);
-        List<Member> witnesses = network.members().subList(0, 2);
-        moveToSigner(dave);
-        witnesses.forEach(member -> clients.execute(() -> write(member)));
+        moveToSigner();
+        List<ClusterNode> witnesses = cluster.nodes().subList(0, 2);
+        witnesses.forEach(node -> clients.execute(() -> write(new Rpc(node))));
 
         for (int kill = 0; kill < KILLS; kill++) {
             if (kill == KILLS / 2) {
                 // From here on no block is final without the token.
-                network.process(network.member(DevelopmentKeys.CHARLIE)).kill();
+                cluster.stop("charlie");
             }
             awaitVotes();
-            Member voting = awaitVotingNode(dave);
+            MemberProcess voting = awaitVotingNode();
             if (kill % 2 == 0) {
                 processes.get(voting.name()).kill();
                 startNode(voting);
@@ -120,13 +125,11 @@ class HardwareSignerTest {
             }
         }
         awaitVotes();
-        pauseSigner(awaitVotingNode(dave));
+        pauseSigner(awaitVotingNode());
         awaitVotes();
 
-        for (Member member : witnesses) {
-            JsonNode evidence = network.client(member).result("consensus.evidence", Map.of());
-            assertThat(evidence.path("pending")).isEmpty();
-            assertThat(evidence.path("penaltyCount").asLong(-1)).isZero();
+        for (ClusterNode node : witnesses) {
+            new Rpc(node).assertNobodyIsPunished();
         }
         assertThat(signed.rounds()).isGreaterThan(KILLS);
         processes.get("signer").requestStop();
@@ -137,27 +140,27 @@ class HardwareSignerTest {
         }
     }
 
-    private Member awaitVotingNode(Member dave) throws InterruptedException {
+    private MemberProcess awaitVotingNode() throws InterruptedException {
         until(
                 "one node to sign and one to wait",
                 () -> List.of(signing(dave), signing(spare)).containsAll(List.of("SIGNING", "SIGNER_BUSY")));
         return signing(dave).equals("SIGNER_BUSY") ? spare : dave;
     }
 
-    private void moveToSigner(Member dave) throws Exception {
+    private void moveToSigner() throws Exception {
         succeed(page.get(0));
         // The spare has a node key, and no consensus key.
-        Keystore.open(NodeKeys.directory(directory.resolve(spare.name())))
-                .store("node", spare.keys().node(), Optional.empty());
-        for (Member member : network.members().subList(0, 3)) {
-            network.start(member);
+        Keystore.open(NodeKeys.directory(cluster.basePath(spare.name())))
+                .store("node", DAVE.nodes().get(1), Optional.empty());
+        for (String name : List.of("alice", "bob", "charlie")) {
+            cluster.start(name, Map.of());
         }
         startNode(dave);
         until(
                 "dave to vote with his local key",
                 () -> signing(dave).equals("SIGNING")
-                        && get(network.client(dave), "/ready").status() == 200);
-        String rotate = page.get(2) + " --rpc " + network.client(dave).url();
+                        && get(dave.client(), "/ready").status() == 200);
+        String rotate = page.get(2) + " --rpc " + dave.client().url();
         assertThat(run(rotate).err()).contains("could not vote with key");
         startSigner();
         until("the signer to serve dave", () -> processes.get(dave.name()).out().contains("serves this node"));
@@ -166,17 +169,10 @@ class HardwareSignerTest {
         until("the rotation", () -> processes.get(dave.name()).out().contains("key rotated"));
     }
 
-    private void startNode(Member member) throws IOException {
-        List<String> words = new ArrayList<>(
-                member.words("local4", directory.resolve(member.name()).toString()));
-        words.remove("--" + spare.name());
-        words.addAll(List.of(
-                "--listen-addr=127.0.0.1",
-                "--prometheus-port=" + member.metrics(),
-                "--bootnodes=" + network.members().get(0).address(),
-                "--signer=/ip4/127.0.0.1/tcp/" + port + "/p2p/"
-                        + new SignerHome(directory.resolve("signer")).peerId()));
-        processes.put(member.name(), NodeProcess.start(directory, member.name(), words));
+    private void startNode(MemberProcess node) throws IOException {
+        node.start(
+                "--signer=/ip4/127.0.0.1/tcp/" + port + "/p2p/" + new SignerHome(directory.resolve("signer")).peerId());
+        processes.put(node.name(), node.process());
     }
 
     private void startSigner() throws IOException {
@@ -184,8 +180,8 @@ class HardwareSignerTest {
                         .substring("quorate ".length())
                         .replace(
                                 "NODE_ID",
-                                PeerIds.of(DAVE.node().publicKey()) + ","
-                                        + PeerIds.of(spare.keys().node().publicKey()))
+                                PeerIds.of(DAVE.nodes().get(0).publicKey()) + ","
+                                        + PeerIds.of(DAVE.nodes().get(1).publicKey()))
                 + " --exit-with-parent --listen-addr 127.0.0.1 --port " + port + " --prometheus-port "
                 + signerHttp.url().getPort();
         processes.put(
@@ -199,17 +195,17 @@ class HardwareSignerTest {
     }
 
     /** Also checks its journal for conflicting votes that no other node has received. */
-    private void killSigner(Member voting) throws Exception {
+    private void killSigner(MemberProcess voting) throws Exception {
         processes.get("signer").kill();
-        signed.gather(directory.resolve("signer/keys/first"), "local4", directory.resolve("copy"));
+        signed.gather(directory.resolve("signer/keys/first"), cluster.genesis().chain(), directory.resolve("copy"));
         until("the node to miss its signer", () -> signing(voting).equals("SIGNER_ABSENT"));
-        Rpc.Answer health = get(network.client(voting), "/health");
+        Rpc.Answer health = get(voting.client(), "/health");
         assertThat(health.status()).isEqualTo(503);
         assertThat(health.body()).contains("not connected to its signer");
     }
 
-    private void pauseSigner(Member voting) throws Exception {
-        Rpc metrics = new Rpc(voting.metrics());
+    private void pauseSigner(MemberProcess voting) throws Exception {
+        Rpc metrics = voting.metrics();
         succeed("kill -STOP " + processes.get("signer").pid());
         until(
                 "the node to report a slow signer",
@@ -230,9 +226,9 @@ class HardwareSignerTest {
         return count.find() ? Long.parseLong(count.group(1)) : 0;
     }
 
-    private String signing(Member member) throws InterruptedException {
+    private String signing(MemberProcess member) throws InterruptedException {
         try {
-            return network.client(member)
+            return member.client()
                     .answer("consensus.health", Map.of())
                     .at("/result/signing")
                     .asText();
@@ -249,12 +245,11 @@ class HardwareSignerTest {
         }
     }
 
-    private void write(Member member) {
+    private void write(Rpc node) {
         for (int i = 0; !clients.isShutdown(); i++) {
             try {
                 TimeUnit.MILLISECONDS.sleep(CLIENT_PAUSE_MS);
-                if (network.client(member)
-                        .answer("kv.put", Map.of("key", member.name() + i, "value", "v"))
+                if (node.answer("kv.put", Map.of("key", "key-" + i, "value", "v"))
                         .has("result")) {
                     acknowledged.incrementAndGet();
                 }
@@ -267,7 +262,7 @@ class HardwareSignerTest {
     }
 
     private void until(String what, Await.Condition condition) throws InterruptedException {
-        Await.until(what, () -> processes + "\n" + network, () -> {
+        Await.until(what, () -> processes + "\n" + cluster, () -> {
             assertThat(processes.values()).allMatch(process -> process.err().isEmpty());
             return condition.holds();
         });

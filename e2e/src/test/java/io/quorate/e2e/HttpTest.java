@@ -1,20 +1,19 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
-import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.cli.CommandResult;
-import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -26,18 +25,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the JSON-RPC of three nodes as an application developer uses it (rpc.md). */
 @TestInstance(Lifecycle.PER_CLASS)
 class HttpTest {
-    private TestNetwork testNetwork = new TestNetwork(Path.of(""), "local");
+    @AutoClose
+    private InProcessCluster cluster;
 
     @BeforeAll
-    void start() throws Exception {
-        testNetwork = SharedNodes.local();
+    void start(@TempDir Path directory) throws Exception {
+        cluster = InProcessCluster.in(directory)
+                .validators("alice", "bob", "charlie")
+                .start();
     }
 
-    private Rpc at(DevelopmentKeys node) {
-        return testNetwork.client(testNetwork.member(node));
+    private Rpc at(String node) {
+        return new Rpc(cluster.node(node));
     }
 
-    private void register(DevelopmentKeys node, String instance) throws InterruptedException {
+    private void register(String node, String instance) throws InterruptedException {
         JsonNode result = at(node).result("system.register", Map.of("instanceId", instance));
         assertThat(result.path("registered").asBoolean()).isTrue();
         assertThat(result.path("publicKey").asText()).hasSize(64);
@@ -53,7 +55,7 @@ class HttpTest {
     }
 
     /** The error of a call that must fail. Checks that the nodes still run. */
-    private JsonNode error(DevelopmentKeys node, String method, Map<String, ?> parameters)
+    private JsonNode error(String node, String method, Map<String, ?> parameters)
             throws IOException, InterruptedException {
         JsonNode answer = at(node).answer(method, parameters);
         assertThat(answer.has("result")).as(answer.toString()).isFalse();
@@ -62,48 +64,50 @@ class HttpTest {
     }
 
     private void assertNodesRun() throws InterruptedException {
-        for (Member member : testNetwork.members()) {
-            assertThat(testNetwork.height(member)).isPositive();
-            assertThat(testNetwork.process(member).isAlive()).isTrue();
-            assertThat(testNetwork.process(member).err()).isEmpty();
-        }
-    }
-
-    /** The value of a metric without labels. */
-    private double metric(Member member, String name) throws InterruptedException {
-        try {
-            return new Rpc(member.metrics())
-                    .get("/metrics")
-                    .body()
-                    .lines()
-                    .filter(line -> line.startsWith(name + " "))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
-                    .findFirst()
-                    .orElseThrow();
-        } catch (IOException e) {
-            throw new AssertionError(testNetwork.toString(), e);
+        for (ClusterNode node : cluster.nodes()) {
+            assertThat(new Rpc(node).height()).isPositive();
+            assertThat(node.node().failure()).isNotDone();
         }
     }
 
     @Test
     void theMetricsCountTheActivePowerAndGossipDuplicates() throws Exception {
-        Member alice = testNetwork.member(ALICE);
-        Await.until(
-                "a quorum to be heard, and a vote to come when its quorum is there",
-                testNetwork::toString,
-                () -> metric(alice, "consensus_active_power") >= metric(alice, "consensus_quorum_power")
-                        && metric(alice, "gossip_duplicates_total") > 0);
+        ClusterNode alice = cluster.node("alice");
+        cluster.await(
+                "a quorum is heard, and a vote arrives after its quorum",
+                () -> alice.metric("consensus_active_power").orElseThrow()
+                                >= alice.metric("consensus_quorum_power").orElseThrow()
+                        && alice.metric("gossip_duplicates_total").orElse(0) > 0);
+    }
+
+    @Test
+    void theSettingVotesPerMinuteLimitsTheVotesOfAnInstance(@TempDir Path directory) throws Exception {
+        try (InProcessCluster limited = InProcessCluster.in(directory)
+                .validators("alice")
+                .setting("votes-per-minute", "2")
+                .start()) {
+            Rpc node = new Rpc(limited.node("alice"));
+            node.result("system.register", Map.of("instanceId", "a"));
+            node.result("system.quorum.vote", vote("a", "first", "yes"));
+            node.result("system.quorum.vote", vote("a", "second", "yes"));
+
+            JsonNode error =
+                    node.answer("system.quorum.vote", vote("a", "third", "yes")).path("error");
+
+            assertThat(error.path("code").asInt()).isEqualTo(-32004);
+            assertThat(error.at("/data/retryAfterMillis").asLong()).isBetween(1L, 60_001L);
+        }
     }
 
     @Test
     void threeInstancesOnThreeNodesDecide() throws Exception {
-        register(ALICE, "pay-1");
-        register(BOB, "pay-2");
-        register(CHARLIE, "pay-3");
+        register("alice", "pay-1");
+        register("bob", "pay-2");
+        register("charlie", "pay-3");
 
-        JsonNode first = at(ALICE).result("system.quorum.vote", vote("pay-1", "release-7", "ship"));
-        JsonNode second = at(BOB).result("system.quorum.vote", vote("pay-2", "release-7", "ship"));
-        JsonNode third = at(CHARLIE).answer("system.quorum.vote", vote("pay-3", "release-7", "hold"));
+        JsonNode first = at("alice").result("system.quorum.vote", vote("pay-1", "release-7", "ship"));
+        JsonNode second = at("bob").result("system.quorum.vote", vote("pay-2", "release-7", "ship"));
+        JsonNode third = at("charlie").answer("system.quorum.vote", vote("pay-3", "release-7", "hold"));
 
         // ledger.md: 3 -> 2
         assertThat(first.path("voted").asBoolean()).isTrue();
@@ -120,24 +124,24 @@ class HttpTest {
         assertThat(third.path("error").path("data").path("code").asText())
                 .as(third.toString())
                 .isEqualTo("DECISION_CLOSED");
-        for (Member member : testNetwork.members()) {
-            testNetwork.awaitHeight(member, second.path("height").asLong());
-            JsonNode state = testNetwork.client(member).result("system.get_state", Map.of("decision", "release-7"));
+        cluster.assertSameChain();
+        for (ClusterNode node : cluster.nodes()) {
+            JsonNode state = new Rpc(node).result("system.get_state", Map.of("decision", "release-7"));
             assertThat(state.toString()).contains("\"ship\"").contains("pay-1", "pay-2");
         }
     }
 
     @Test
     void theValueWithTheMostVotesWins() throws Exception {
-        register(ALICE, "tie-1");
-        register(BOB, "tie-2");
-        register(CHARLIE, "tie-3");
+        register("alice", "tie-1");
+        register("bob", "tie-2");
+        register("charlie", "tie-3");
 
         Map<String, Object> of4 = vote("tie-1", "colour", "red");
         of4.put("totalInstances", 4);
-        at(ALICE).result("system.quorum.vote", of4);
-        at(BOB).result("system.quorum.vote", vote("tie-2", "colour", "blue"));
-        JsonNode third = at(CHARLIE).result("system.quorum.vote", vote("tie-3", "colour", "blue"));
+        at("alice").result("system.quorum.vote", of4);
+        at("bob").result("system.quorum.vote", vote("tie-2", "colour", "blue"));
+        JsonNode third = at("charlie").result("system.quorum.vote", vote("tie-3", "colour", "blue"));
 
         // ledger.md: 4 -> 3
         assertThat(third.path("voteCount").asInt()).isEqualTo(3);
@@ -147,11 +151,11 @@ class HttpTest {
 
     @Test
     void aSecondVoteIsRefused() throws Exception {
-        register(ALICE, "twice");
-        at(ALICE).result("system.quorum.vote", vote("twice", "once-only", "yes"));
+        register("alice", "twice");
+        at("alice").result("system.quorum.vote", vote("twice", "once-only", "yes"));
 
         for (String value : List.of("yes", "no")) {
-            JsonNode error = error(ALICE, "system.quorum.vote", vote("twice", "once-only", value));
+            JsonNode error = error("alice", "system.quorum.vote", vote("twice", "once-only", value));
 
             assertThat(error.path("code").asInt()).isEqualTo(-32000);
             assertThat(error.path("data").path("code").asText()).isEqualTo("ALREADY_VOTED");
@@ -161,7 +165,7 @@ class HttpTest {
 
     @Test
     void theErrorForAnUnknownInstanceNamesSystemRegister() throws Exception {
-        JsonNode error = error(BOB, "system.quorum.vote", vote("nobody", "anything", "yes"));
+        JsonNode error = error("bob", "system.quorum.vote", vote("nobody", "anything", "yes"));
 
         assertThat(error.path("code").asInt()).isEqualTo(-32006);
         assertThat(error.path("data").path("code").asText()).isEqualTo("NOT_REGISTERED");
@@ -170,15 +174,14 @@ class HttpTest {
 
     @Test
     void theErrorForAnInstanceOfAnotherNodeSaysWhereToVote() throws Exception {
-        register(ALICE, "at-alice");
-        JsonNode head = at(ALICE).result("chain.head", Map.of());
-        testNetwork.awaitHeight(testNetwork.member(BOB), head.path("height").asLong());
+        register("alice", "at-alice");
+        cluster.assertSameChain();
 
-        JsonNode error = error(BOB, "system.quorum.vote", vote("at-alice", "anything", "yes"));
+        JsonNode error = error("bob", "system.quorum.vote", vote("at-alice", "anything", "yes"));
 
         assertThat(error.path("code").asInt()).isEqualTo(-32006);
         assertThat(error.path("message").asText()).contains("at-alice").contains("vote where it was registered");
-        JsonNode taken = error(BOB, "system.register", Map.of("instanceId", "at-alice"));
+        JsonNode taken = error("bob", "system.register", Map.of("instanceId", "at-alice"));
         assertThat(taken.path("data").path("code").asText()).isEqualTo("INSTANCE_TAKEN");
     }
 
@@ -188,7 +191,7 @@ class HttpTest {
         Map<String, Object> parameters = vote("whoever", "anything", "yes");
         parameters.put("totalInstances", total);
 
-        JsonNode error = error(ALICE, "system.quorum.vote", parameters);
+        JsonNode error = error("alice", "system.quorum.vote", parameters);
 
         assertThat(error.path("code").asInt()).isEqualTo(-32602);
         assertThat(error.path("message").asText()).contains("totalInstances").contains("between 1 and 1000");
@@ -196,15 +199,15 @@ class HttpTest {
 
     @Test
     void aTotalThatDiffersFromTheFirstVoteIsAMismatch() throws Exception {
-        register(ALICE, "five-1");
-        register(BOB, "five-2");
+        register("alice", "five-1");
+        register("bob", "five-2");
         Map<String, Object> first = vote("five-1", "of-five", "yes");
         first.put("totalInstances", 5);
-        at(ALICE).result("system.quorum.vote", first);
+        at("alice").result("system.quorum.vote", first);
         Map<String, Object> second = vote("five-2", "of-five", "yes");
         second.put("totalInstances", 4);
 
-        JsonNode error = error(BOB, "system.quorum.vote", second);
+        JsonNode error = error("bob", "system.quorum.vote", second);
 
         assertThat(error.path("code").asInt()).isEqualTo(-32000);
         assertThat(error.path("data").path("code").asText()).isEqualTo("RULES_MISMATCH");
@@ -221,7 +224,7 @@ class HttpTest {
         Map<String, Object> parameters = vote("someone", "anything", "yes");
         parameters.put(name, value);
 
-        JsonNode error = error(ALICE, method, parameters);
+        JsonNode error = error("alice", method, parameters);
 
         assertThat(error.path("code").asInt()).isEqualTo(-32602);
         assertThat(error.path("data").path("parameter").asText()).isEqualTo(name);
@@ -230,7 +233,7 @@ class HttpTest {
 
     @Test
     void aMissingParameterIsNamed() throws Exception {
-        JsonNode error = error(ALICE, "system.register", Map.of());
+        JsonNode error = error("alice", "system.register", Map.of());
 
         assertThat(error.path("code").asInt()).isEqualTo(-32602);
         assertThat(error.path("message").asText()).contains("instanceId").contains("is required");
@@ -238,7 +241,7 @@ class HttpTest {
 
     @Test
     void malformedJsonIsReportedAsAParseError() throws Exception {
-        JsonNode answer = at(ALICE).post("{\"jsonrpc\": \"2.0\", \"method\":").json();
+        JsonNode answer = at("alice").post("{\"jsonrpc\": \"2.0\", \"method\":").json();
 
         assertThat(answer.path("error").path("code").asInt()).isEqualTo(-32700);
         assertThat(answer.path("error").path("message").asText()).containsIgnoringCase("JSON");
@@ -248,7 +251,7 @@ class HttpTest {
 
     @Test
     void theErrorForAnUnknownMethodSuggestsTheNearestOne() throws Exception {
-        JsonNode error = error(ALICE, "system.quorum.vot", Map.of());
+        JsonNode error = error("alice", "system.quorum.vot", Map.of());
 
         assertThat(error.path("code").asInt()).isEqualTo(-32601);
         assertThat(error.path("message").asText()).contains("system.quorum.vot").contains("\"system.quorum.vote\"?");
@@ -256,7 +259,7 @@ class HttpTest {
 
     @Test
     void theErrorForATooLongBodyNamesTheLimit() throws Exception {
-        Rpc.Answer answer = at(ALICE).post("\"" + "x".repeat(2 << 20) + "\"");
+        Rpc.Answer answer = at("alice").post("\"" + "x".repeat(2 << 20) + "\"");
 
         assertThat(answer.status()).isEqualTo(413);
         assertThat(answer.body()).contains("1048576 bytes");
@@ -265,10 +268,10 @@ class HttpTest {
 
     @Test
     void healthAndReadySucceedOnHealthyNodes() throws Exception {
-        for (Member member : testNetwork.members()) {
+        for (ClusterNode node : cluster.nodes()) {
             // A node is healthy only after it has seen a new final block.
             for (String path : List.of("/health", "/ready")) {
-                testNetwork.awaitStatus(member, path, 200);
+                new Rpc(node).awaitStatus(path, 200);
             }
         }
     }
@@ -276,17 +279,17 @@ class HttpTest {
     @Test
     void theRpcWorksWithCurl(@TempDir Path directory) throws Exception {
         Path curl = Programs.require("curl", "apt-get install curl");
-        DevelopmentKeys[] nodes = {ALICE, BOB, CHARLIE};
+        String[] nodes = {"alice", "bob", "charlie"};
         for (int i = 0; i < nodes.length; i++) {
             String registered =
                     curl(directory, curl, nodes[i], Rpc.body("system.register", Map.of("instanceId", "curl-" + i)));
             assertThat(registered).contains("\"registered\":true");
         }
-        curl(directory, curl, ALICE, Rpc.body("system.quorum.vote", vote("curl-0", "by-curl", "go")));
+        curl(directory, curl, "alice", Rpc.body("system.quorum.vote", vote("curl-0", "by-curl", "go")));
 
-        String decided = curl(directory, curl, BOB, Rpc.body("system.quorum.vote", vote("curl-1", "by-curl", "go")));
-        String malformed = curl(directory, curl, BOB, "{");
-        String tooLong = curl(directory, curl, BOB, "\"" + "x".repeat(2 << 20) + "\"");
+        String decided = curl(directory, curl, "bob", Rpc.body("system.quorum.vote", vote("curl-1", "by-curl", "go")));
+        String malformed = curl(directory, curl, "bob", "{");
+        String tooLong = curl(directory, curl, "bob", "\"" + "x".repeat(2 << 20) + "\"");
 
         assertThat(decided).contains("\"finalDecision\":\"go\"");
         assertThat(malformed).contains("-32700");
@@ -295,7 +298,7 @@ class HttpTest {
     }
 
     /** Like the command in the README, but with the body from standard input. */
-    private String curl(Path directory, Path curl, DevelopmentKeys node, String body) throws Exception {
+    private String curl(Path directory, Path curl, String node, String body) throws Exception {
         String url = at(node).url().toString();
         Programs.Ran ran = Programs.run(
                 directory, body, List.of(curl.toString(), "-sS", "--noproxy", "*", url, "--data-binary", "@-"));
@@ -311,7 +314,7 @@ class HttpTest {
                 "register",
                 "by-ipv6",
                 "--rpc",
-                "http://[::1]:" + testNetwork.member(ALICE).rpc());
+                "http://[::1]:" + cluster.node("alice").rpcPort());
 
         assertThat(result.status()).as(result.toString()).isZero();
     }
@@ -319,24 +322,24 @@ class HttpTest {
     @Test
     void aProbeUnderAForeignNameLearnsNoDetails(@TempDir Path directory) throws Exception {
         Programs.Ran ran = Shell.in(directory)
-                .run("curl -s -H Host:rebound.example " + at(ALICE).url().resolve("/health"));
+                .run("curl -s -H Host:rebound.example " + at("alice").url().resolve("/health"));
 
         assertThat(ran.out()).matches("\\{\"healthy\":(true|false)}\\s*");
     }
 
     private CommandResult command(String line) {
-        return CommandResult.of((line + " --rpc " + at(ALICE).url()).split(" "));
+        return CommandResult.of((line + " --rpc " + at("alice").url()).split(" "));
     }
 
     @Test
     void theStatusOfTheGateTellsTheOutcome() throws Exception {
-        register(ALICE, "gate-1");
-        register(ALICE, "gate-2");
-        at(ALICE).result("system.quorum.vote", vote("gate-1", "gated", "go"));
+        register("alice", "gate-1");
+        register("alice", "gate-2");
+        at("alice").result("system.quorum.vote", vote("gate-1", "gated", "go"));
         assertThat(command("gate gated --any-rules --expect go --timeout 0s").status())
                 .isEqualTo(3);
 
-        at(ALICE).result("system.quorum.vote", vote("gate-2", "gated", "go"));
+        at("alice").result("system.quorum.vote", vote("gate-2", "gated", "go"));
 
         CommandResult passed = command("gate gated --any-rules --expect go --timeout 1m");
         assertThat(passed.status()).isZero();

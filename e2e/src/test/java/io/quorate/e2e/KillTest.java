@@ -1,12 +1,9 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
-import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +15,8 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,104 +46,119 @@ class KillTest {
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
 
     /** The votes of each validator that was killed at least once. */
-    private final Map<Member, SignedVotes> signed = new HashMap<>();
+    private final Map<MemberProcess, SignedVotes> signed = new HashMap<>();
 
     private final AtomicBoolean done = new AtomicBoolean();
+    private final List<Thread> clients = new ArrayList<>();
+    private InProcessCluster cluster;
+    private List<MemberProcess> members = List.of();
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        members.forEach(MemberProcess::close);
+        stopClients();
+    }
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void killedValidatorsLoseNoAcknowledgedWriteAndNeverEquivocate() throws Exception {
         Random random = new Random(SEED);
-        List<Thread> clients = new ArrayList<>();
-        try (TestNetwork testNetwork = new TestNetwork(directory, "local4", ALICE, BOB, CHARLIE, DAVE)) {
-            testNetwork.startAll();
-            for (Member member : testNetwork.members()) {
-                for (int i = 0; i < CLIENTS; i++) {
-                    clients.add(client(testNetwork, member, member.name() + "-" + i));
-                }
+        String[] names = {"alice", "bob", "charlie", "dave"};
+        cluster = InProcessCluster.in(directory)
+                .validators(names)
+                .genesis(json -> json.put("delta", "250ms"))
+                .prepare();
+        members = Stream.of(names).map(name -> new MemberProcess(cluster, name)).toList();
+        startAll();
+        for (MemberProcess member : members) {
+            for (int i = 0; i < CLIENTS; i++) {
+                clients.add(client(member.client(), member.name() + "/" + i));
             }
-            for (int kills = 0; kills < KILLS; kills += testNetwork.members().size() + 1) {
-                killEachOnce(testNetwork, random);
-            }
-            kill(testNetwork, testNetwork.members());
-            for (Member member : testNetwork.members()) {
-                testNetwork.start(member);
-            }
-            for (Member member : testNetwork.members()) {
-                testNetwork.awaitAnswer(member);
-            }
-            awaitMore(testNetwork, 10);
-            stopClients(clients);
+        }
 
-            List<Long> heights = new ArrayList<>();
-            for (Member member : testNetwork.members()) {
-                heights.add(testNetwork.height(member));
-            }
-            long height = heights.stream().mapToLong(Long::longValue).max().orElseThrow();
-            for (Member member : testNetwork.members()) {
-                testNetwork.awaitHeight(member, height);
-            }
-            testNetwork.assertSameChain(height, testNetwork.members());
-            for (Member member : testNetwork.members()) {
-                assertHasAll(testNetwork, member);
-                assertThat(testNetwork.process(member).err())
-                        .as("seed %s: %s", SEED, member.name())
-                        .isEmpty();
-                assertThat(testNetwork.process(member).out())
-                        .as("seed %s: %s", SEED, member.name())
-                        .doesNotContain(" ERROR ", "Exception");
-                JsonNode proven = testNetwork.client(member).result("consensus.evidence", Map.of());
-                assertThat(proven.path("pending").isEmpty()
-                                && proven.path("penaltyCount").asLong(-1) == 0)
-                        .as("seed %s: what %s has proven: %s", SEED, member.name(), proven)
-                        .isTrue();
-            }
-            kill(testNetwork, testNetwork.members());
-            assertThat(signed.values())
-                    .as("seed %s: rounds that each signed in", SEED)
-                    .hasSameSizeAs(testNetwork.members())
-                    .allSatisfy(votes -> assertThat(votes.rounds()).isGreaterThan(KILLS));
-        } finally {
-            stopClients(clients);
+        for (int kills = 0; kills < KILLS; kills += members.size() + 1) {
+            killEachOnce(random);
+        }
+        kill(members);
+        startAll();
+        awaitMore(10);
+        stopClients();
+
+        Rpc.assertSameChain(members.stream().map(MemberProcess::client).toList());
+        for (MemberProcess member : members) {
+            assertHasAll(member);
+            assertThat(member.process().err())
+                    .as("seed %s: %s", SEED, member.name())
+                    .isEmpty();
+            assertThat(member.process().out())
+                    .as("seed %s: %s", SEED, member.name())
+                    .doesNotContain(" ERROR ", "Exception");
+            member.client().assertNobodyIsPunished();
+        }
+        kill(members);
+        assertThat(signed.values())
+                .as("seed %s: rounds that each signed in", SEED)
+                .hasSameSizeAs(members)
+                .allSatisfy(votes -> assertThat(votes.rounds()).isGreaterThan(KILLS));
+    }
+
+    private void startAll() throws IOException, InterruptedException {
+        for (MemberProcess member : members) {
+            start(member);
+        }
+        for (MemberProcess member : members) {
+            member.client().awaitHeight(0);
+        }
+    }
+
+    /** The first validator is the bootnode of the others. */
+    private void start(MemberProcess member) throws IOException {
+        if (member.equals(members.get(0))) {
+            member.start();
+        } else {
+            member.start("--bootnodes", members.get(0).address());
         }
     }
 
     /** Kills one validator after another, in random order, and one of them twice. */
-    private void killEachOnce(TestNetwork testNetwork, Random random) throws IOException, InterruptedException {
-        List<Member> victims = new ArrayList<>(testNetwork.members());
+    private void killEachOnce(Random random) throws IOException, InterruptedException {
+        List<MemberProcess> victims = new ArrayList<>(members);
         Collections.shuffle(victims, random);
-        Member killedAgain = victims.get(random.nextInt(victims.size()));
-        for (Member victim : victims) {
-            awaitMore(testNetwork, 1 + random.nextInt(20));
-            kill(testNetwork, List.of(victim));
-            awaitMore(testNetwork, 10);
-            testNetwork.start(victim);
+        MemberProcess killedAgain = victims.get(random.nextInt(victims.size()));
+        for (MemberProcess victim : victims) {
+            awaitMore(1 + random.nextInt(20));
+            kill(List.of(victim));
+            awaitMore(10);
+            start(victim);
             if (victim.equals(killedAgain)) {
                 // A random delay, so that the second kill hits any phase of the start.
                 TimeUnit.MILLISECONDS.sleep(random.nextInt(2_000));
-                kill(testNetwork, List.of(victim));
-                testNetwork.start(victim);
+                kill(List.of(victim));
+                start(victim);
             }
             // Wait until the victim is back, because the next kill would otherwise leave only two validators, which are
             // not a quorum.
-            testNetwork.awaitAnswer(victim);
+            victim.client().awaitHeight(0);
         }
     }
 
     /**
      * Kills the validators, and checks their journals for contradicting votes, even those that no other node received.
      */
-    private void kill(TestNetwork testNetwork, List<Member> victims) throws IOException, InterruptedException {
-        for (Member victim : victims) {
-            testNetwork.process(victim).kill();
+    private void kill(List<MemberProcess> victims) throws IOException, InterruptedException {
+        for (MemberProcess victim : victims) {
+            victim.process().kill();
         }
-        for (Member victim : victims) {
+        for (MemberProcess victim : victims) {
             signed.computeIfAbsent(victim, first -> new SignedVotes())
-                    .gather(directory.resolve(victim.name()), "local4", directory.resolve("journal-of-the-dead"));
+                    .gather(
+                            cluster.basePath(victim.name()),
+                            cluster.genesis().chain(),
+                            directory.resolve("journal-of-the-dead"));
         }
     }
 
-    private void stopClients(List<Thread> clients) throws InterruptedException {
+    private void stopClients() throws InterruptedException {
         done.set(true);
         for (Thread client : clients) {
             client.join();
@@ -152,18 +166,17 @@ class KillTest {
     }
 
     /** Waits for new acknowledgements, which show that the network finalizes. */
-    private void awaitMore(TestNetwork testNetwork, int count) throws InterruptedException {
+    private void awaitMore(int count) throws InterruptedException {
         int before = acknowledged.size();
         Await.until(
                 "more acknowledgements, with seed " + SEED,
-                testNetwork::toString,
+                members::toString,
                 () -> acknowledged.size() >= before + count);
     }
 
     /** Starts a client that writes one key after another through one node, even while that node is down. */
-    private Thread client(TestNetwork testNetwork, Member member, String name) {
+    private Thread client(Rpc rpc, String name) {
         Thread thread = new Thread(() -> {
-            Rpc rpc = testNetwork.client(member);
             for (int i = 0; !done.get(); i++) {
                 String key = name + "-" + i;
                 try {
@@ -188,10 +201,9 @@ class KillTest {
         return thread;
     }
 
-    private void assertHasAll(TestNetwork testNetwork, Member member) throws InterruptedException {
+    private void assertHasAll(MemberProcess member) throws InterruptedException {
         List<String> keys = List.copyOf(acknowledged.keySet());
-        List<JsonNode> found = testNetwork
-                .client(member)
+        List<JsonNode> found = member.client()
                 .results(
                         "kv.get",
                         keys.stream()

@@ -1,16 +1,17 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import io.quorate.network.LogCapture;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
@@ -38,25 +39,20 @@ class ListenTest {
     @Test
     void aLoggedIpv6AddressWorksAsABootnode() throws Exception {
         Assumptions.assumeTrue(hasIp6(), "this machine has no ::1");
-        Member alice = Member.of(ALICE);
-        Member bob = Member.of(BOB);
-        try (NodeProcess first = start(alice)) {
-            Await.until("its address", first::toString, () -> first.out().contains("listening on"));
-            Matcher logged = LISTENING.matcher(first.out());
+        try (LogCapture log = new LogCapture("quorate", Level.INFO);
+                InProcessCluster cluster = InProcessCluster.in(directory)
+                        .validators("alice", "bob")
+                        .setting("listen-addr", "::1")
+                        .prepare()) {
+            ClusterNode alice = cluster.start("alice", Map.of());
+            Matcher logged = LISTENING.matcher(String.join("\n", log.lines()));
             assertThat(logged.find()).isTrue();
-            assertThat(logged.group(1)).startsWith("/ip6/::1/tcp/" + alice.peers() + "/p2p/12D3KooW");
+            assertThat(logged.group(1))
+                    .startsWith("/ip6/::1/tcp/" + alice.node().port() + "/p2p/12D3KooW");
 
-            try (NodeProcess second = start(bob, "--bootnodes", logged.group(1))) {
-                Await.until("a connection", second::toString, () -> second.out().contains("connected to alice"));
-            }
+            cluster.start("bob", Map.of("bootnodes", logged.group(1)));
+
+            cluster.awaitConnected();
         }
-    }
-
-    private NodeProcess start(Member member, String... more) throws IOException {
-        List<String> words = new ArrayList<>(
-                member.words("local", directory.resolve(member.name()).toString()));
-        words.addAll(List.of("--listen-addr", "::1", "--prometheus-port", String.valueOf(member.metrics())));
-        words.addAll(List.of(more));
-        return NodeProcess.start(directory, member.name(), words);
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.Main;
+import io.quorate.node.cluster.InProcessCluster;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +16,8 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,8 +30,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LocaleTest {
     private static final String BARE = "env -i PATH=\"$PATH\" JAVA_HOME='" + System.getProperty("java.home") + "' ";
 
+    @AutoClose
+    private static InProcessCluster cluster;
+
     @TempDir
     private Path directory = Path.of("");
+
+    @BeforeAll
+    static void start(@TempDir Path shared) throws Exception {
+        cluster = InProcessCluster.in(shared).validators("alice").start();
+    }
 
     /** Installs the real launcher script beside a jar with the classes of this test. */
     private Path launcher() throws IOException {
@@ -58,7 +69,7 @@ class LocaleTest {
     @ValueSource(strings = {"LC_ALL=C", "", "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8"})
     void theLauncherHandlesUtf8InAnyLocale(String locale) throws Exception {
         String quorate = BARE + locale + " '" + launcher() + "' ";
-        Rpc client = SharedNodes.dev().client();
+        Rpc client = new Rpc(cluster.node("alice"));
         client.result("system.register", Map.of("instanceId", "abroad"));
         String decision = "größe in " + locale;
 

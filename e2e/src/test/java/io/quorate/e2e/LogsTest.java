@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.version.BuildInfo;
+import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,10 @@ class LogsTest {
     @Test
     void jsonLogLinesHaveTimeLevelAndMessageAndOneTargetCanHaveItsOwnLevel() throws Exception {
         String[] options = {"--log-format", "json", "--log", "info", "--log", "consensus=debug"};
-        try (DevNode node = DevNode.start(directory, options).atHeight(3)) {
+        try (MemberProcess node = new MemberProcess(
+                InProcessCluster.in(directory).validators("alice").prepare(), "alice")) {
+            node.start(options);
+            node.client().awaitHeight(3);
             node.process().requestStop();
             assertThat(node.process().awaitEnd()).as(node.process().toString()).isZero();
 
@@ -37,7 +41,7 @@ class LogsTest {
                     detailed.add(event.path("loggerName").asText());
                 }
             }
-            assertThat(messages).anyMatch(message -> message.contains("on chain dev"));
+            assertThat(messages).anyMatch(message -> message.contains("on chain cluster"));
             assertThat(messages).contains("quorate " + BuildInfo.CURRENT);
             assertThat(detailed).containsExactly("quorate.consensus");
         }

@@ -16,6 +16,7 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Bytes;
@@ -35,6 +36,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -53,10 +55,14 @@ class LyingNodeTest {
     private @Nullable LyingNode lyingNode;
     private int nameCount;
 
+    @AutoClose
+    private InProcessCluster cluster;
+
     @BeforeAll
     void start(@TempDir Path temporary) throws Exception {
         directory = temporary;
-        lyingNode = new LyingNode(SharedNodes.dev().client());
+        cluster = InProcessCluster.in(directory).developmentChain("dev").start();
+        lyingNode = new LyingNode(new Rpc(cluster.node("alice")));
         CommandResult commandResult = CommandResult.of(
                 "key",
                 "generate",
@@ -247,8 +253,7 @@ class LyingNodeTest {
         succeeds("open", topic, "--policy", policy);
         assertThat(gate(topic, "--policy", policy).status()).as("still open").isEqualTo(3);
         succeeds("vote", "--instance", instance, "--decision", topic, "--value", "yes");
-        String key = SharedNodes.dev()
-                .client()
+        String key = new Rpc(cluster.node("alice"))
                 .result("system.get_state", Map.of("instanceId", instance))
                 .at("/instance/publicKey")
                 .asText();

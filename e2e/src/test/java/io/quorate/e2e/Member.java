@@ -4,7 +4,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.p2p.identity.PeerIds;
 import java.util.List;
 
-/** A validator of a test network: its keys and ports. */
+/** The development keys and the ports of a validator that a test starts with a command line of the manual. */
 record Member(DevelopmentKeys keys, int peers, int rpc, int metrics) {
     static Member of(DevelopmentKeys keys) {
         return new Member(keys, TestPorts.free(), TestPorts.free(), TestPorts.free());

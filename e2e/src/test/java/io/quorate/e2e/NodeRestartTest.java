@@ -1,101 +1,76 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
-import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.network.LogCapture;
+import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
 
-/** network.md, Discovery: a node can restart without its bootnode. Uses the documented command lines word for word. */
-@TestInstance(Lifecycle.PER_CLASS)
+/** network.md, Discovery: a node can restart without its bootnode. Alice is the only bootnode of bob and charlie. */
 class NodeRestartTest {
-    private Path directory = Path.of("");
+    private static final List<String> NAMES = List.of("alice", "bob", "charlie");
 
-    private TestNetwork testNetwork = new TestNetwork(directory, "local");
-    private Member alice = Member.of(ALICE);
-    private Member bob = Member.of(BOB);
-    private Member charlie = Member.of(CHARLIE);
+    private final Map<String, Map<String, String>> settings = new HashMap<>();
 
-    @BeforeAll
-    void start(@TempDir Path shared) throws Exception {
-        directory = shared;
-        testNetwork = new TestNetwork(directory, "local", ALICE, BOB, CHARLIE);
-        alice = testNetwork.member(ALICE);
-        bob = testNetwork.member(BOB);
-        charlie = testNetwork.member(CHARLIE);
-        for (Member member : testNetwork.members()) {
-            testNetwork.start(member, List.of());
+    @AutoClose
+    private InProcessCluster cluster;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        cluster = InProcessCluster.in(directory)
+                .validators(NAMES.toArray(String[]::new))
+                .prepare();
+        for (String name : NAMES) {
+            Map<String, String> own = new HashMap<>(TestPorts.fixed());
+            own.put(
+                    "bootnodes",
+                    name.equals("alice") ? "" : cluster.node("alice").address().toString());
+            settings.put(name, own);
+            start(name);
         }
-        for (Member member : testNetwork.members()) {
-            testNetwork.awaitAnswer(member);
-        }
-        testNetwork.awaitAllConnected();
+        cluster.awaitConnected();
+        cluster.awaitBlocks(1);
     }
 
-    @AfterAll
-    void close() {
-        testNetwork.close();
-    }
-
-    private void stop(Member member) throws InterruptedException {
-        testNetwork.process(member).requestStop();
-        assertThat(testNetwork.process(member).awaitEnd())
-                .as(testNetwork.toString())
-                .isZero();
-    }
-
-    private void restart(Member... members) throws Exception {
-        for (Member member : members) {
-            testNetwork.start(member, List.of());
-        }
-        for (Member member : members) {
-            testNetwork.awaitAnswer(member);
-        }
+    private void start(String name) {
+        cluster.start(name, settings.get(name));
     }
 
     @Test
     void nodesFindEachOtherWhileTheBootnodeIsDownAndTheRestartedBootnodeFindsThem() throws Exception {
-        for (Member member : testNetwork.members()) {
-            stop(member);
-        }
-        restart(bob, charlie);
+        NAMES.forEach(cluster::stop);
 
-        long height = testNetwork.height(bob);
-        testNetwork.awaitHeight(bob, height + 3);
-        testNetwork.awaitHeight(charlie, height + 3);
-        JsonNode peers = testNetwork.client(bob).result("net.peers", Map.of());
-        assertThat(peers.toString()).contains("charlie");
+        start("bob");
+        start("charlie");
+        cluster.awaitConnected();
+        cluster.awaitBlocks(3);
 
-        restart(alice);
-
-        testNetwork.awaitAllConnected();
-        testNetwork.awaitHeight(alice, testNetwork.height(bob) + 2);
+        start("alice");
+        cluster.awaitConnected();
+        cluster.awaitBlocks(2);
     }
 
     @Test
     void withADamagedPeerFileTheNodeUsesItsBootnode() throws Exception {
-        stop(charlie);
-        Path file = directory.resolve("charlie").resolve("net").resolve("peers");
-        Files.writeString(file, "nonsense");
-        restart(charlie);
+        cluster.stop("charlie");
+        Path file = Files.writeString(cluster.basePath("charlie").resolve("net").resolve("peers"), "nonsense");
 
-        testNetwork.awaitAllConnected();
-        assertThat(testNetwork
-                        .process(charlie)
-                        .out()
-                        .lines()
-                        .filter(line -> line.contains("WARN") && line.contains(file + " is damaged")))
-                .hasSize(1);
+        try (LogCapture warnings = new LogCapture(Logger.ROOT_LOGGER_NAME)) {
+            start("charlie");
+            cluster.awaitConnected();
+
+            assertThat(warnings.lines())
+                    .filteredOn(line -> line.contains(file + " is damaged"))
+                    .hasSize(1);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,15 +17,17 @@ class NpmClientsTest {
         Path script = Programs.require("node", "apt-get install nodejs");
         Programs.npm(SOURCES, directory, "package.json", "package-lock.json", "clients.js");
 
-        DevNode node = SharedNodes.dev();
-        Programs.Ran ran = Programs.run(
-                directory,
-                "",
-                List.of(
-                        script.toString(),
-                        directory.resolve("clients.js").toString(),
-                        node.client().url().toString()));
-        assertThat(ran.status()).as(ran.toString()).isZero();
-        assertThat(node.process().err()).isEmpty();
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).developmentChain("dev").start()) {
+            String url = new Rpc(cluster.node("alice")).url().toString();
+
+            Programs.Ran ran = Programs.run(
+                    directory,
+                    "",
+                    List.of(script.toString(), directory.resolve("clients.js").toString(), url));
+
+            assertThat(ran.status()).as(ran.toString()).isZero();
+            cluster.awaitBlocks(1);
+        }
     }
 }

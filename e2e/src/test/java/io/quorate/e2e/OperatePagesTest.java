@@ -15,7 +15,7 @@ class OperatePagesTest {
     @Test
     void everyPageWithRunnableBlocksIsFollowedByATest() throws IOException {
         List<String> followed = new ArrayList<>(RecoveryTest.PAGES);
-        followed.addAll(List.of(MembershipTest.PAGE, HardwareSignerTest.PAGE));
+        followed.addAll(List.of(ConsortiumTest.PAGE, HardwareSignerTest.PAGE));
 
         List<String> runnable = new ArrayList<>();
         try (Stream<Path> files = Files.list(Path.of("..", "docs", "operate"))) {

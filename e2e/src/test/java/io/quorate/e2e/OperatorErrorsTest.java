@@ -1,13 +1,13 @@
 package io.quorate.e2e;
 
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.node.daemon.Daemon;
 import java.io.IOException;
@@ -39,8 +39,8 @@ class OperatorErrorsTest {
     private static final int FIRST_SECTOR = 4_096;
 
     private Path directory = Path.of("");
-    private TestNetwork testNetwork = new TestNetwork(directory, "local");
-    private Member alice = Member.of(ALICE);
+    private NodeProcess running;
+    private final Member alice = Member.of(ALICE);
     private int runs;
     /** Base path of a node that has voted on the chain {@code dev}, and was stopped. */
     private Path used = directory;
@@ -48,23 +48,24 @@ class OperatorErrorsTest {
     @BeforeAll
     void start(@TempDir Path shared) throws Exception {
         directory = shared;
-        testNetwork = new TestNetwork(shared, "local", ALICE, BOB);
-        alice = testNetwork.member(ALICE);
-        testNetwork.start(alice);
+        List<String> words =
+                new ArrayList<>(alice.words("local", shared.resolve("alice").toString()));
+        words.addAll(List.of("--prometheus-port", String.valueOf(alice.metrics())));
+        running = NodeProcess.start(shared, "alice", words);
         used = usedBasePath();
-        testNetwork.awaitAnswer(alice);
+        new Rpc(alice.rpc(), running).awaitHeight(0);
     }
 
     @AfterAll
     void stop() {
-        testNetwork.close();
+        running.close();
     }
 
     /** Result of a command line that failed. */
     private record Failure(int status, String line, String out) {}
 
     private Failure fail(String... words) throws InterruptedException {
-        CommandResult result = CommandResult.of(Daemon::run, Map.of(), false, words);
+        CommandResult result = CommandResult.of(Daemon::run, Map.of("QUORATE_LOG", "warn"), false, words);
         return failure(result.status(), result.out(), result.err());
     }
 
@@ -73,7 +74,7 @@ class OperatorErrorsTest {
         assertThat(err).startsWith("quorate: ").doesNotContain("Exception");
         assertThat(out).doesNotContain("Exception", "\tat ");
         // The running node must not be affected.
-        assertThat(testNetwork.height(alice)).isNotNegative();
+        assertThat(alice.client().height()).isNotNegative();
         return new Failure(status, err.strip(), out);
     }
 
@@ -180,23 +181,19 @@ class OperatorErrorsTest {
 
         assertThat(failure.line())
                 .contains(directory.resolve("alice") + " is in use by another process")
-                .contains("pid " + testNetwork.process(alice).pid())
+                .contains("pid " + running.pid())
                 .contains("choose another --base-path");
         assertThat(failure.status()).isEqualTo(FAILED);
     }
 
     /** Runs a node of a one-validator chain until it has voted, and stops it. Returns the base path. */
     private Path usedBasePath() throws Exception {
-        Member alone = Member.of(ALICE);
-        Path basePath = directory.resolve("used");
-        List<String> words = new ArrayList<>(alone.words("dev", basePath.toString()));
-        words.addAll(List.of("--prometheus-port", String.valueOf(alone.metrics())));
-        try (NodeProcess process = NodeProcess.start(directory, "of-dev", words)) {
-            Await.until("votes", process::toString, () -> process.out().contains("finalized 2"));
-            process.requestStop();
-            assertThat(process.awaitEnd()).as(process.toString()).isZero();
+        try (InProcessCluster cluster = InProcessCluster.in(directory.resolve("used"))
+                .developmentChain("dev")
+                .start()) {
+            cluster.succeed(cluster.node("alice").write("key", "value"));
+            return cluster.basePath("alice");
         }
-        return basePath;
     }
 
     @Test
@@ -257,14 +254,11 @@ class OperatorErrorsTest {
     void bothNodesReportABootnodeOfAnotherChain() throws Exception {
         Failure failure = failAsProcess("--chain", "local4", "--bootnodes", alice.address());
 
-        Await.until(
-                "the other's word",
-                testNetwork::toString,
-                () -> testNetwork.process(alice).out().contains("these are different chains"));
+        Await.until("the other's word", running::toString, () -> running.out().contains("these are different chains"));
         List<String> lines = List.of(
                 failure.line(),
                 line(failure.out(), "failed connection with"),
-                line(testNetwork.process(alice).out(), "these are different chains"));
+                line(running.out(), "these are different chains"));
         assertThat(lines)
                 .allSatisfy(line -> assertThat(line)
                         .contains("these are different chains")

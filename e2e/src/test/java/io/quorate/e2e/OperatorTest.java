@@ -3,7 +3,6 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,33 +17,17 @@ class OperatorTest {
     void onlyCommandsOfTheNodesUserFindTheOperatorsToken(@TempDir Path directory, @TempDir Path elsewhere)
             throws Exception {
         Shell shell = Shell.in(directory);
-        Programs.Ran made = shell.run("quorate testnet --validators 1 --output net");
-        assertThat(made.status()).as(made.toString()).isZero();
-        Path machine = directory.resolve("net").resolve("validator-1");
-        int port = TestPorts.free();
-        Rpc client = new Rpc(port);
-        List<String> words = List.of(
-                "--chain",
-                machine.resolve("genesis.json").toString(),
-                "--validator",
-                "--base-path",
-                machine.resolve("data").toString(),
-                "--passphrase-file",
-                machine.resolve("passphrase").toString(),
-                "--port",
-                "" + TestPorts.free(),
-                "--rpc-port",
-                "" + port,
-                "--exit-with-parent");
-        try (NodeProcess node = NodeProcess.start(directory, "node", words)) {
-            Await.until("the node to be ready", node::toString, () -> isReady(node, client));
-
+        try (Machine machine = Machine.testnet(directory, 1, "").get(0)) {
+            machine.follow("sed -i '/^owner = /d' node.toml");
+            machine.start(Map.of());
+            Rpc client = machine.client();
+            client.awaitStatus("/ready", 200);
             String register = "quorate register mine --rpc " + client.url();
             Programs.Ran own = shell.run(register);
             assertThat(own.status()).as(own.toString()).isZero();
             assertThat(own.out()).contains("registered validator-1/mine");
 
-            assertThat(shell.run("quorate diagnose --rpc " + client.url()).out())
+            assertThat(machine.run("diagnose").out())
                     .as("the node was started without the setting owner of its node.toml")
                     .containsPattern("member +this node's consensus key belongs to member validator-1");
 
@@ -62,7 +45,7 @@ class OperatorTest {
             assertThat(withoutToken.status()).isEqualTo(1);
             assertThat(withoutToken.err()).contains("authentication failed", "--rpc-token-file");
             Programs.Ran withToken = other.run(anotherUser + "quorate kv put k v --rpc " + client.url()
-                    + " --rpc-token-file " + machine.resolve("data/rpc-token"));
+                    + " --rpc-token-file " + machine.file("data/rpc-token"));
             assertThat(withToken.status()).as(withToken.toString()).isZero();
 
             Path token = directory.resolve("ci.token");
@@ -78,15 +61,6 @@ class OperatorTest {
                             .at("/error/data/scope")
                             .asText())
                     .isEqualTo("vote:validator-1/other");
-        }
-    }
-
-    private static boolean isReady(NodeProcess node, Rpc client) throws InterruptedException {
-        assertThat(node.isAlive()).as(node.toString()).isTrue();
-        try {
-            return client.get("/ready").status() == 200;
-        } catch (IOException e) {
-            return false;
         }
     }
 }

@@ -17,6 +17,9 @@ final class OperatorTokens {
 
     private OperatorTokens() {}
 
+    /** Call this before a node in this process writes a token. Initializing this class does the work. */
+    static void useTestDirectory() {}
+
     private static Path stateHome() {
         try {
             Path target = Files.createDirectories(Path.of("target").toAbsolutePath());

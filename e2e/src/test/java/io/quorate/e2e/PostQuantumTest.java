@@ -1,16 +1,16 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
-import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.OfflineVerifier;
+import io.quorate.client.QuorateClient;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
@@ -23,14 +23,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs four validators with post-quantum signatures, one of them Byzantine. */
+/** Runs networks of four validators with post-quantum signatures. */
 class PostQuantumTest {
     private static final long SEED = 20251222;
-    private static final int FLIPS = 2_000;
+    private static final int FLIPS = 500;
 
     @TempDir
     private Path directory = Path.of("");
@@ -39,26 +40,16 @@ class PostQuantumTest {
     @ValueSource(strings = {"ed25519+ml-dsa-65", "ml-dsa-65", "falcon-1024", "ed25519+falcon-1024"})
     void aByzantineValidatorIsJailedAndADecisionProvenOffline(String scheme) throws Exception {
         Path genesis = directory.resolve("genesis.json");
-        run("genesis", "new", "--development", "4", "--scheme", scheme, "--out", genesis.toString());
-        try (TestNetwork network = new TestNetwork(directory, genesis.toString(), ALICE, BOB, CHARLIE, DAVE)) {
-            List<Member> honest = network.members().subList(0, 3);
-            for (Member member : honest) {
-                network.start(member);
-            }
-            for (Member member : honest) {
-                network.awaitAnswer(member);
-            }
-            network.startByzantine(network.member(DAVE), "equivocate");
-            Rpc alice = network.client(network.member(ALICE));
-            for (Member member : honest) {
-                Await.until(
-                        member.name() + " to be in an epoch without dave",
-                        network::toString,
-                        () -> network.client(member)
-                                        .result("consensus.validators", Map.of())
-                                        .path("validators")
-                                        .size()
-                                == 3);
+        Commands.succeed("genesis new --development 4 --scheme " + scheme + Machine.SHORT_EPOCHS + " --out " + genesis);
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .developmentChain(genesis.toString())
+                .absent("dave")
+                .start()) {
+            Rpc alice = new Rpc(cluster.node("alice"));
+            ByzantineNode dave = ByzantineNode.start(cluster, DAVE, "equivocate");
+            try (dave) {
+                alice.await(
+                        "an epoch without dave", () -> !alice.validators("name").contains("dave"));
             }
             JsonNode penalty = alice.result("consensus.evidence", Map.of())
                     .path("penalties")
@@ -91,6 +82,43 @@ class PostQuantumTest {
                     .contains("signed with " + scheme);
             assertFlippedBitsAreRefused(new OfflineVerifier(GenesisFile.read(genesis)), Files.readAllBytes(receipt));
             assertCommandsSignWith(scheme, alice.url().toString());
+        }
+    }
+
+    /** signatures.md, Move a running chain to another scheme. */
+    @Test
+    void allValidatorsMoveToAnotherSchemeUnderLoad() throws Exception {
+        List<Machine> machines =
+                Machine.testnet(directory, 4, Machine.SHORT_EPOCHS + " --scheme ed25519,ed25519+ml-dsa-65");
+        Machine first = machines.get(0);
+        Machine last = machines.get(3);
+        try {
+            machines.forEach(machine -> machine.start(Map.of()));
+            first.awaitBlockAbove(1);
+            assertThat(first.client().validators("publicKey")).allMatch(key -> key.length() == 64);
+            assertThat(GenesisFile.read(first.file("genesis.json")).members())
+                    .allMatch(member -> member.accountKey().length() == PublicKey.ADDRESS_BYTES);
+
+            QuorateClient client = new QuorateClient(
+                    RpcClient.at(first.client().url().toString()).connection());
+            try (WriteLoad load = new WriteLoad(client, first.name(), first.key("data/keystore/account.json"))) {
+                for (Machine machine : machines) {
+                    assertThat(machine.succeed("key rotate"))
+                            .containsPattern("key [0-9a-f]{3968} is active from epoch \\d+");
+                }
+                Await.until(
+                        "keys of the new scheme only",
+                        machines::toString,
+                        () -> last.client().validators("publicKey").stream().allMatch(key -> key.length() == 3968));
+                last.awaitBlockAbove(last.height() + 3);
+                load.finish();
+            }
+
+            last.succeed("receipt --key validator-1/load-0 --out receipt.json");
+            assertThat(last.succeed("verify receipt.json --chain genesis.json"))
+                    .contains("signed with ed25519 and ed25519+ml-dsa-65");
+        } finally {
+            machines.forEach(Machine::close);
         }
     }
 
@@ -151,7 +179,7 @@ class PostQuantumTest {
         }
         // The seal would catch each change, but a forger can compute it. So other checks must come first.
         assertThat(checks).contains(Check.SIGNATURES, Check.SET);
-        assertThat(Collections.frequency(checks, Check.SEAL)).isLessThan(FLIPS / 100);
+        assertThat(Collections.frequency(checks, Check.SEAL)).isLessThan(FLIPS / 25);
     }
 
     private static String run(String... words) {

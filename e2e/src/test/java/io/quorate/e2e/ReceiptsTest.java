@@ -1,10 +1,10 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -30,15 +31,17 @@ class ReceiptsTest {
     private static final List<String> NEVER_LOADED = List.of(
             " java.net.Socket ", " java.net.http.", " sun.nio.ch.SocketChannelImpl ", " io.netty.", " org.rocksdb.");
 
-    private TestNetwork testNetwork = new TestNetwork(Path.of(""), "local");
+    @AutoClose
+    private InProcessCluster cluster;
 
     @BeforeAll
-    void start() throws Exception {
-        testNetwork = SharedNodes.local();
+    void start(@TempDir Path directory) throws Exception {
+        // The pages name this chain.
+        cluster = InProcessCluster.in(directory).developmentChain("local").start();
     }
 
     private Rpc alice() {
-        return testNetwork.client(testNetwork.member(ALICE));
+        return new Rpc(cluster.node("alice"));
     }
 
     private static Map<String, Object> parameters(Object... pairs) {
@@ -164,7 +167,12 @@ class ReceiptsTest {
                 .path("txId")
                 .asText();
         // By then the validator set has changed, because weights change with each epoch.
-        testNetwork.awaitEpoch(testNetwork.member(ALICE), 3);
+        alice().await(
+                        "epoch 3",
+                        () -> alice().result("chain.head", Map.of())
+                                        .path("epoch")
+                                        .asLong()
+                                >= 3);
         receipt(directory, "--tx", id);
         assertThat(verified(directory).path("ok").asBoolean()).isTrue();
 
@@ -174,8 +182,7 @@ class ReceiptsTest {
         assertThat(key.path("valueHex").asText()).isEqualTo("76");
         String pin = key.path("certifiedHeight").asText() + ":"
                 + key.path("certifiedBlockId").asText();
-        testNetwork.awaitHeight(
-                testNetwork.member(ALICE), key.path("certifiedHeight").asLong() + 1);
+        alice().awaitHeight(key.path("certifiedHeight").asLong() + 1);
         receipt(directory, "--key", "k", "--trusted", pin);
         CommandResult pinned = verify(directory, "--trusted", pin);
         assertThat(pinned.status()).as(pinned.toString()).isZero();
@@ -227,21 +234,29 @@ class ReceiptsTest {
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    void theExampleInClientMdRuns(@TempDir Path directory) throws Exception {
+    void theExampleInClientMdRunsOnANetworkWithSecretKeysAndTokens(@TempDir Path directory) throws Exception {
         Path source = Path.of("src", "test", "java", "io", "quorate", "e2e", "VoteAndVerify.java");
         String shown = Document.of("build/client.md").blocks("java").get(0);
         assertThat("package io.quorate.e2e;\n\n" + shown).isEqualTo(Files.readString(source));
-        Path genesis = Files.write(directory.resolve("genesis.json"), Chains.bytes("local"));
+        try (Machine machine = Machine.testnet(directory, 1, "").get(0)) {
+            machine.start(Map.of());
+            machine.client().awaitStatus("/ready", 200);
+            machine.succeed(
+                    "key generate --purpose instance --name program --base-path my-data --passphrase-file passphrase");
+            machine.succeed(
+                    "register program --prefix deploy --key my-data/keystore/program.json --passphrase-file passphrase");
+            machine.succeed("token create program --scope submit --out " + machine.file("token"));
 
-        try (NodeProcess process = NodeProcess.start(
-                directory,
-                "example",
-                VoteAndVerify.class.getName(),
-                List.of(alice().url().toString(), genesis.toString()))) {
-            assertThat(process.awaitEnd()).as(process.toString()).isZero();
-            assertThat(process.out())
+            Programs.Ran ran = Shell.in(machine.file(""))
+                    .run("QUORATE_RPC_TOKEN=$(cat token) QUORATE_PASSPHRASE=$(cat passphrase) '" + ChildJava.PROGRAM
+                            + "' '"
+                            + String.join("' '", ChildJava.arguments(VoteAndVerify.class.getName())) + "' "
+                            + machine.client().url() + " genesis.json my-data/keystore validator-1");
+
+            assertThat(ran.status()).as(ran.toString()).isZero();
+            assertThat(ran.out())
                     .contains("the node says: Final[")
-                    .contains("proven: decision \"deploy\" is DECIDED: \"yes\" with 1 vote");
+                    .contains("proven: decision \"validator-1/deploy\" is DECIDED: \"yes\" with 1 vote");
         }
     }
 
@@ -252,6 +267,6 @@ class ReceiptsTest {
         Programs.require("curl", "apt-get install curl");
         Programs.require("jq", "apt-get install jq");
 
-        Walkthrough.follow(Document.of(page), Shell.in(directory), testNetwork.members());
+        Walkthrough.follow(Document.of(page), Shell.in(directory), cluster.nodes());
     }
 }

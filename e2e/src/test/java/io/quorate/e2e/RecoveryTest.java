@@ -2,8 +2,8 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.cli.CommandResult;
+import ch.qos.logback.classic.Level;
+import io.quorate.network.LogCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,27 +11,20 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Walks through the pages on recovery with four validators that have secret keys. It takes minutes.
+ * Walks through the pages on recovery with four validators that have secret keys. A machine that fails is a node that stops; {@link KillTest} tests crashes.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RecoveryTest {
-    private static final String START = "quorate --config node.toml";
-    private static final Pattern FILE =
-            Pattern.compile("(.*-)?data(/.*)?|passphrase|ballots|.*\\.(json|snapshot|toml)");
-    private static final Pattern CALL =
-            Pattern.compile("(validator|status|diagnose|kv|register|vote|open|commit|reveal|receipt)\\b.*");
 
     static final List<String> PAGES = List.of(
             "operate/recovery.md",
@@ -65,39 +58,25 @@ class RecoveryTest {
 
     private final Set<Step> followed = EnumSet.noneOf(Step.class);
 
-    @TempDir
-    private Path directory = Path.of("");
+    @AutoClose
+    private final LogCapture log = new LogCapture("quorate", Level.INFO);
 
-    private final Machine one = new Machine("validator-1");
-    private final Machine two = new Machine("validator-2");
-    private final Machine three = new Machine("validator-3");
-    private final Machine four = new Machine("validator-4");
-    private final List<Machine> all = List.of(one, two, three, four);
+    private List<Machine> all = List.of();
+    private Machine one;
+    private Machine two;
+    private Machine three;
+    private Machine four;
 
     @BeforeEach
-    void startANetworkWithBackups() throws Exception {
-        assertThat(CommandResult.of(
-                                "testnet",
-                                "--validators",
-                                "4",
-                                "--epoch-duration",
-                                "5s",
-                                "--output",
-                                directory.resolve("net").toString())
-                        .status())
-                .isZero();
+    void startANetworkWithBackups(@TempDir Path directory) throws Exception {
+        all = Machine.testnet(directory, 4, Machine.SHORT_EPOCHS);
+        one = all.get(0);
+        two = all.get(1);
+        three = all.get(2);
+        four = all.get(3);
         for (Machine machine : all) {
-            String settings = Files.readString(machine.file("node.toml"));
-            for (Machine peer : all) {
-                settings = settings.replace("/dns4/" + peer.name + "/tcp/30333", "/ip4/127.0.0.1/tcp/" + peer.port);
-            }
-            Files.writeString(
-                    machine.file("node.toml"),
-                    settings + "listen-addr = \"127.0.0.1\"\nport = " + machine.port
-                            + "\nrpc-port = " + machine.rpc.url().getPort() + "\nprometheus-port = " + TestPorts.free()
-                            + "\n");
-            machine.follow(Step.BACK_UP);
-            machine.start("");
+            machine.follow(lines(Step.BACK_UP));
+            machine.start(Map.of());
         }
         awaitBlocks(one, two, three, four);
         one.succeed("kv put colour blue");
@@ -105,51 +84,50 @@ class RecoveryTest {
 
     @AfterEach
     void stop() {
-        all.forEach(Machine::kill);
+        all.forEach(Machine::close);
     }
 
     @Test
     void aDiskThenTwoMachinesThenAKeyAreReplaced() throws Exception {
-        two.loseDisk();
-        two.follow(Step.RESTORE);
+        loseDisk(two);
+        two.follow(lines(Step.RESTORE));
         awaitBlocks(two);
-        two.follow(Step.CHECK_VOTES);
+        two.follow(lines(Step.CHECK_VOTES));
 
-        three.loseDisk();
-        four.loseDisk();
-        String diagnose = lines(Step.DIAGNOSE).get(0).substring("quorate ".length());
+        loseDisk(three);
+        loseDisk(four);
+        String diagnose = lines(Step.DIAGNOSE).strip().substring("quorate ".length());
         Await.until("the halt", all::toString, () -> one.run(diagnose).status() == 1);
         assertThat(one.run(diagnose).out()).containsPattern("start validator-3.*validator-4");
-        three.follow(Step.RESTORE);
+        three.follow(lines(Step.RESTORE));
         awaitBlocks(one, three); // so both restored validators sign
-        four.follow(Step.RESTORE);
+        four.follow(lines(Step.RESTORE));
         awaitBlocks(four);
 
-        four.kill();
-        four.shell("rm data/keystore/validator.json data/keystore/node.json");
-        four.followAsOwner(Step.NEW_NODE_KEY, one);
-        four.follow(Step.NEW_KEY);
+        four.close();
+        four.follow("rm data/keystore/validator.json data/keystore/node.json");
+        followAsOwnerOfFour(Step.NEW_NODE_KEY);
+        four.follow(lines(Step.NEW_KEY));
         awaitBlocks(four);
         Await.until(
                 "the wrong key to be noticed",
                 all::toString,
                 () -> four.run(diagnose).out().contains("docs/operate/lost-key.md"));
-        List<String> before = consensusKeys(four);
-        four.followAsOwner(Step.REPLACE_KEY, one);
+        List<String> before = four.client().validators("publicKey");
+        followAsOwnerOfFour(Step.REPLACE_KEY);
         Await.until(
                 "the new key to be in the set",
                 all::toString,
-                () -> !consensusKeys(four).equals(before));
+                () -> !four.client().validators("publicKey").equals(before));
         Await.until(
                 "the node to report that it has its key",
                 all::toString,
                 () -> !four.succeed("status").contains("without its key"));
-        one.kill();
+        one.close();
         awaitBlocks(four); // so the new key signs
 
         assertThat(four.succeed("kv get validator-1/colour")).contains("blue");
-        JsonNode evidence = four.rpc.result("consensus.evidence", Map.of());
-        assertThat(evidence.path("penaltyCount").asInt(-1)).isZero();
+        four.client().assertNobodyIsPunished();
         assertThat(followed).containsAll(WITHOUT_RESTART);
     }
 
@@ -157,23 +135,23 @@ class RecoveryTest {
     void twoSurvivorsAtDifferentHeightsRestartTheChain() throws Exception {
         one.succeed("register ann --prefix lunch");
         one.succeed("register ben");
-        one.succeed("open chair --secret --total-instances 1 --commits-until 30s --reveals-until 1h");
+        one.succeed("open chair --secret --total-instances 1 --commits-until 10s --reveals-until 1h");
         one.succeed("commit --instance ann --decision chair --value red --ballots ballots");
         one.succeed("receipt --key validator-1/colour --out before.json");
-        two.kill();
+        two.close();
         one.succeed("vote --instance ann --decision lunch --value soup");
-        three.loseDisk();
-        four.kill();
-        one.kill();
+        loseDisk(three);
+        four.close();
+        one.close();
 
-        one.follow(Step.EXPORT);
-        two.follow(Step.EXPORT);
+        one.follow(lines(Step.EXPORT));
+        two.follow(lines(Step.EXPORT));
         assertThat(Files.mismatch(one.file("last.snapshot"), two.file("last.snapshot")))
                 .isNotNegative();
-        two.shell("cp ../validator-1/last.snapshot .");
+        two.follow("cp ../validator-1/last.snapshot .");
         for (Step step : List.of(Step.PLAN, Step.APPLY, Step.CHANGE_OVER)) {
-            one.follow(step);
-            two.follow(step);
+            one.follow(lines(step));
+            two.follow(lines(step));
         }
         awaitBlocks(one, two);
 
@@ -187,21 +165,21 @@ class RecoveryTest {
         one.succeed("receipt --key validator-1/colour --out after.json");
         one.succeed("verify after.json --chain genesis.json");
 
-        four.start("");
+        four.start(Map.of());
         Await.until(
                 "the old node to be refused",
                 all::toString,
-                () -> four.height() > 0 && four.log().contains("different chain"));
-        assertThat(four.rpc.result("net.peers", Map.of()).path("count").asInt(-1))
+                () -> log.lines().stream().anyMatch(line -> line.contains("different chain")));
+        assertThat(four.client().result("net.peers", Map.of()).path("count").asInt(-1))
                 .isZero();
-        four.kill();
+        four.close();
 
-        three.shell("tar -xzf backup.tar.gz; cp ../validator-1/{old-genesis.json,genesis.json,last.snapshot} .");
-        three.follow(Step.FOLLOW);
+        three.follow("tar -xzf backup.tar.gz; cp ../validator-1/{old-genesis.json,genesis.json,last.snapshot} .");
+        three.follow(lines(Step.FOLLOW));
         awaitBlocks(three);
-        four.loseDisk();
-        four.shell("tar -xzf backup.tar.gz; cp ../validator-1/genesis.json .");
-        four.follow(Step.SYNC_SNAPSHOT);
+        loseDisk(four);
+        four.follow("tar -xzf backup.tar.gz; cp ../validator-1/genesis.json .");
+        four.follow(lines(Step.SYNC_SNAPSHOT));
         awaitBlocks(four);
         assertThat(three.succeed("kv get validator-1/colour")).contains("blue");
         assertThat(four.succeed("kv get validator-1/colour")).contains("blue");
@@ -212,7 +190,7 @@ class RecoveryTest {
         Await.until(
                 "the commit deadline",
                 all::toString,
-                () -> one.rpc
+                () -> one.client()
                         .result("system.get_state", Map.of("decision", "chair"))
                         .at("/decision/status")
                         .asText()
@@ -220,144 +198,42 @@ class RecoveryTest {
         assertThat(one.succeed("reveal --instance ann --decision chair --ballots ballots --old-chain old-genesis.json"))
                 .contains("decided: \"red\"");
 
-        one.kill();
-        one.follow(Step.COPY_SNAPSHOT);
-        one.follow(Step.CHECK_DISK);
+        one.close();
+        one.follow(lines(Step.COPY_SNAPSHOT));
+        one.follow(lines(Step.CHECK_DISK));
         assertThat(followed).containsAll(EnumSet.complementOf(WITHOUT_RESTART));
     }
 
-    private static List<String> consensusKeys(Machine machine) throws InterruptedException {
-        return machine.rpc
-                .result("consensus.validators", Map.of())
-                .path("validators")
-                .findValuesAsText("publicKey");
-    }
-
-    private List<String> lines(Step step) throws IOException {
+    /** A block of the pages. */
+    private String lines(Step step) throws IOException {
         followed.add(step);
         List<String> blocks = new ArrayList<>();
         for (String page : PAGES) {
             blocks.addAll(Document.of(page).blocks("sh"));
         }
         assertThat(blocks).hasSameSizeAs(Step.values());
-        return blocks.get(List.of(Step.values()).indexOf(step)).lines().toList();
+        return blocks.get(List.of(Step.values()).indexOf(step));
+    }
+
+    /** Runs a block with the owner key of validator-4, through the node of another member. */
+    private void followAsOwnerOfFour(Step step) throws IOException, InterruptedException {
+        String owner = one.client()
+                .result("member.get", Map.of("name", four.name()))
+                .at("/member/owner")
+                .asText();
+        four.follow(lines(step).replace("org-d", four.name()).replace("OWNERKEY", owner), one);
+    }
+
+    private static void loseDisk(Machine machine) throws IOException, InterruptedException {
+        machine.close();
+        machine.follow("rm -r data genesis.json node.toml");
     }
 
     /** Waits until these machines have final blocks above all that exist now. */
     private void awaitBlocks(Machine... machines) throws InterruptedException {
-        long highest = 0;
-        for (Machine machine : all) {
-            highest = Math.max(highest, machine.height());
-        }
-        long goal = highest + 3;
+        long highest = all.stream().mapToLong(Machine::height).max().orElseThrow();
         for (Machine machine : machines) {
-            Await.until("blocks on " + machine.name, all::toString, () -> {
-                assertThat(machine.process.orElseThrow().isAlive())
-                        .as(machine::toString)
-                        .isTrue();
-                return machine.height() >= goal;
-            });
-        }
-    }
-
-    /** One organisation's node, in a directory as {@code quorate testnet} makes it. */
-    private final class Machine {
-        private final String name;
-        private final int port = TestPorts.free();
-        private final Rpc rpc = new Rpc(TestPorts.free());
-        private Optional<NodeProcess> process = Optional.empty();
-
-        Machine(String name) {
-            this.name = name;
-        }
-
-        Path file(String file) {
-            return directory.resolve("net").resolve(name).resolve(file);
-        }
-
-        /** Runs a block of the page. */
-        void follow(Step step) throws IOException, InterruptedException {
-            for (String line : lines(step)) {
-                if (line.startsWith(START)) {
-                    start(line.substring(START.length()));
-                } else if (line.startsWith("quorate ")) {
-                    succeed(line.substring("quorate ".length())
-                            .replace("http://127.0.0.1:9944", rpc.url().toString()));
-                } else {
-                    shell(line);
-                }
-            }
-        }
-
-        /** Runs a block of the page with this member's owner key, through another member's node. */
-        void followAsOwner(Step step, Machine carrier) throws IOException, InterruptedException {
-            String owner = carrier.rpc
-                    .result("member.get", Map.of("name", name))
-                    .at("/member/owner")
-                    .asText();
-            Path files = directory.resolve("net/owners").resolve(name);
-            String node = " --rpc " + carrier.rpc.url() + " --rpc-token-file " + carrier.file("data/rpc-token");
-            for (String line : lines(step)) {
-                succeed(line.substring("quorate ".length())
-                        .replace("org-d", name)
-                        .replace("OWNERKEY", owner)
-                        .replace("owner/owner.json", files.resolve("owner.json").toString())
-                        .replace("owner-passphrase", files.resolve("passphrase") + node));
-            }
-        }
-
-        void shell(String line) throws IOException, InterruptedException {
-            Programs.Ran ran = Shell.in(file("")).run(line);
-            assertThat(ran.status()).as("%s: %s", line, ran).isZero();
-        }
-
-        CommandResult run(String line) {
-            String node =
-                    CALL.matcher(line).matches() ? " --rpc " + rpc.url() + " --rpc-token-file data/rpc-token" : "";
-            return CommandResult.of(words(line + node).toArray(String[]::new));
-        }
-
-        String succeed(String line) {
-            CommandResult result = run(line);
-            assertThat(result.status()).as(() -> line + ": " + result + this).isZero();
-            return result.out();
-        }
-
-        private List<String> words(String line) {
-            return Stream.of(line.split(" ", -1))
-                    .map(word -> FILE.matcher(word).matches() ? file(word).toString() : word)
-                    .toList();
-        }
-
-        void start(String options) throws IOException {
-            process = Optional.of(
-                    NodeProcess.start(directory, name, words("--config node.toml --exit-with-parent" + options)));
-        }
-
-        void kill() {
-            process.ifPresent(NodeProcess::close);
-        }
-
-        void loseDisk() throws IOException, InterruptedException {
-            kill();
-            shell("rm -r data genesis.json node.toml");
-        }
-
-        long height() throws InterruptedException {
-            try {
-                return rpc.answer("chain.head", Map.of()).at("/result/height").asLong();
-            } catch (IOException e) {
-                return 0;
-            }
-        }
-
-        String log() {
-            return process.map(node -> node.out() + node.err()).orElse("");
-        }
-
-        @Override
-        public String toString() {
-            return "\n" + name + ": " + process;
+            machine.awaitBlockAbove(highest + 2);
         }
     }
 }

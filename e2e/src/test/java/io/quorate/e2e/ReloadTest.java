@@ -1,10 +1,11 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,25 +45,22 @@ class ReloadTest {
     void sighupReloadsLogLevelsAndReservedNodes() throws Exception {
         config = directory.resolve("node.toml");
         write("log = [\"info\"]\n");
-        try (TestNetwork testNetwork = new TestNetwork(directory, "local", ALICE, BOB)) {
-            Member alice = testNetwork.member(ALICE);
-            Member bob = testNetwork.member(BOB);
-            List<String> more = List.of(
-                    "--config",
-                    config.toString(),
-                    "--listen-addr",
-                    "127.0.0.1",
-                    "--prometheus-port",
-                    String.valueOf(alice.metrics()));
-            testNetwork.start(alice, more);
-            testNetwork.awaitAnswer(alice);
-            NodeProcess process = testNetwork.process(alice);
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                        .validators("alice", "bob")
+                        .prepare();
+                MemberProcess alice = new MemberProcess(cluster, "alice")) {
+            PeerId bob = PeerIds.of(cluster.keys("bob").nodes().get(0).publicKey());
+            String bobsPort = String.valueOf(TestPorts.free());
+            alice.start("--config", config.toString());
+            alice.client().awaitHeight(0);
+            NodeProcess process = alice.process();
 
-            write("log = [\"info\", \"consensus=debug\"]\nreserved-nodes = [\"" + bob.address() + "\"]\n");
+            write("log = [\"info\", \"consensus=debug\"]\nreserved-nodes = [\"/ip4/127.0.0.1/tcp/" + bobsPort + "/p2p/"
+                    + bob + "\"]\n");
             hangUp(process);
             awaitLine(process, "reloaded the settings: log level info and {consensus=debug}, 1 reserved nodes");
             assertThat(process.out()).doesNotContain("DEBUG");
-            testNetwork.start(bob);
+            cluster.start("bob", Map.of("port", bobsPort, "bootnodes", alice.address()));
             awaitLine(process, "DEBUG consensus");
             assertThat(isBannedOnRequest(alice, bob)).as("reserved, so never").isFalse();
 
@@ -88,13 +86,8 @@ class ReloadTest {
         }
     }
 
-    private static boolean isBannedOnRequest(Member member, Member peer) throws InterruptedException {
-        JsonNode answer = member.client().result("net.ban", Map.of("peer", id(peer), "seconds", 1));
+    private static boolean isBannedOnRequest(MemberProcess member, PeerId peer) throws InterruptedException {
+        JsonNode answer = member.client().result("net.ban", Map.of("peer", peer.text(), "seconds", 1));
         return answer.path("banned").asBoolean();
-    }
-
-    private static String id(Member member) {
-        String address = member.address();
-        return address.substring(address.lastIndexOf('/') + 1);
     }
 }

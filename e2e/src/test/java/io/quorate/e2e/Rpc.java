@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.node.cluster.ClusterNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** A JSON-RPC client for one node that shares no code with the node. It sends the operator's token, if there is one. Thread-safe. */
@@ -26,26 +29,39 @@ final class Rpc {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int BATCH_SIZE = 50;
 
-    private final HttpClient http = HttpClient.newBuilder()
+    private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(TIMEOUT)
             .build();
+
     private final URI url;
 
     private final Supplier<Optional<String>> token;
 
+    private final Optional<NodeProcess> process;
+
     Rpc(int port) {
-        this(port, () -> OperatorTokens.of(port));
+        this(port, () -> OperatorTokens.of(port), Optional.empty());
+    }
+
+    Rpc(ClusterNode node) {
+        this(node.rpcPort());
+    }
+
+    /** A client whose waits fail as soon as the node's process ends, and show its output. */
+    Rpc(int port, NodeProcess process) {
+        this(port, () -> OperatorTokens.of(port), Optional.of(process));
+    }
+
+    private Rpc(int port, Supplier<Optional<String>> token, Optional<NodeProcess> process) {
+        this.token = token;
+        this.url = URI.create("http://127.0.0.1:" + port + "/");
+        this.process = process;
     }
 
     /** A client that sends this token, or none, instead. */
     Rpc with(Optional<String> other) {
-        return new Rpc(url.getPort(), () -> other);
-    }
-
-    private Rpc(int port, Supplier<Optional<String>> token) {
-        this.token = token;
-        this.url = URI.create("http://127.0.0.1:" + port + "/");
+        return new Rpc(url.getPort(), () -> other, process);
     }
 
     URI url() {
@@ -76,7 +92,7 @@ final class Rpc {
     private Answer send(HttpRequest.Builder request) throws IOException, InterruptedException {
         token.get().ifPresent(secret -> request.header("Authorization", "Bearer " + secret));
         HttpResponse<String> response =
-                http.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+                HTTP.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
         return new Answer(response.statusCode(), response.body());
     }
 
@@ -140,5 +156,71 @@ final class Rpc {
             }
         }
         return results;
+    }
+
+    // ---- what many tests ask and wait for
+
+    /** The height of the node's newest final block. */
+    long height() throws InterruptedException {
+        return result("chain.head", Map.of()).path("height").asLong(-1);
+    }
+
+    /** A field of each validator of the current epoch, such as {@code name} or {@code publicKey}. */
+    List<String> validators(String field) throws InterruptedException {
+        return result("consensus.validators", Map.of()).path("validators").findValuesAsText(field);
+    }
+
+    /** Fails if the chain has a penalty, or if the node holds evidence for one. */
+    void assertNobodyIsPunished() throws InterruptedException {
+        JsonNode evidence = result("consensus.evidence", Map.of());
+        assertThat(evidence.path("penaltyCount").asLong(-1)).as("%s", evidence).isZero();
+        assertThat(evidence.path("pending")).isEmpty();
+    }
+
+    /** Waits until the node has finalized this height. The node may still be starting. */
+    void awaitHeight(long height) throws InterruptedException {
+        await(
+                "height " + height,
+                () -> answer("chain.head", Map.of()).at("/result/height").asLong(-1) >= height);
+    }
+
+    /** Waits until the node answers this path with this status. The node may still be starting. */
+    void awaitStatus(String path, int status) throws InterruptedException {
+        await("status " + status + " of " + path, () -> get(path).status() == status);
+    }
+
+    /** Waits until all these nodes have the newest block of any, and fails if they differ in it. Its id commits to the whole chain. */
+    static long assertSameChain(List<Rpc> nodes) throws InterruptedException {
+        long height = 0;
+        for (Rpc node : nodes) {
+            height = Math.max(height, node.height());
+        }
+        Set<String> blocks = new TreeSet<>();
+        for (Rpc node : nodes) {
+            node.awaitHeight(height);
+            JsonNode block = node.result("chain.block", Map.of("height", height));
+            blocks.add(block.required("id").asText() + " with state "
+                    + block.required("stateRoot").asText());
+        }
+        assertThat(blocks).as("the blocks at height %d", height).hasSize(1);
+        return height;
+    }
+
+    /** A question to the node. */
+    interface Check {
+        boolean holds() throws IOException, InterruptedException;
+    }
+
+    /** Waits until a check holds. It does not hold while the node cannot be reached. */
+    void await(String what, Check check) throws InterruptedException {
+        Await.until(what + " at " + url, process::toString, () -> {
+            process.ifPresent(running ->
+                    assertThat(running.isAlive()).as(running::toString).isTrue());
+            try {
+                return check.holds();
+            } catch (IOException e) {
+                return false;
+            }
+        });
     }
 }

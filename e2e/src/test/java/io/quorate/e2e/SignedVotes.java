@@ -2,8 +2,8 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.config.Chains;
 import io.quorate.protocol.port.SigningJournal.Entry;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Vote;
@@ -35,7 +35,7 @@ final class SignedVotes {
      * @param basePath of a node that is not running
      * @param copy a directory that does not exist yet
      */
-    void gather(Path basePath, String chain, Path copy) throws IOException {
+    void gather(Path basePath, ChainId chain, Path copy) throws IOException {
         Files.createDirectories(copy.resolve("journal"));
         for (String file : FILES) {
             if (Files.exists(basePath.resolve(file))) { // missing if the node was killed early
@@ -43,8 +43,7 @@ final class SignedVotes {
             }
         }
         try (BasePath base = BasePath.open(copy);
-                FileSigningJournal journal =
-                        FileSigningJournal.open(base, Chains.load(chain).chain(), JournalLimits.DEFAULT)) {
+                FileSigningJournal journal = FileSigningJournal.open(base, chain, JournalLimits.DEFAULT)) {
             journal.recover(entry -> {
                 if (entry instanceof Entry.Signed signed) {
                     add(signed.vote());

@@ -1,11 +1,9 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
-import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,39 +41,41 @@ class StalledDiskTest {
                 Programs.run(directory, SHIM, List.of(gcc, "-shared", "-fPIC", "-xc", "-o", shim.toString(), "-"));
         assertThat(built.status()).as(built.toString()).isZero();
 
-        try (TestNetwork network = new TestNetwork(directory, "local", ALICE, BOB, CHARLIE)) {
-            Member charlie = network.member(CHARLIE);
-            network.launchThrough(charlie, List.of("env", "LD_PRELOAD=" + shim, "STALL=" + stall));
-            network.startAll();
-            network.awaitStatus(charlie, "/ready", 200);
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                        .validators("alice", "bob", "charlie")
+                        .absent("charlie")
+                        .start();
+                MemberProcess charlie = new MemberProcess(cluster, "charlie")) {
+            charlie.start(Map.of("LD_PRELOAD", shim.toString(), "STALL", stall.toString()));
+            charlie.client().awaitStatus("/ready", 200);
 
             Files.createFile(stall);
             // Longer than a node waits before it blames its peers.
             Await.until(
                     "a stall of 20 s",
-                    network::toString,
-                    () -> network.client(charlie)
+                    charlie::toString,
+                    () -> charlie.client()
                             .result("consensus.health", Map.of())
                             .path("reason")
                             .asText()
                             .matches("the disk is stalled.* [2-9][0-9] s"));
-            assertThat(network.client(charlie).get("/health").status()).isEqualTo(503);
+            assertThat(charlie.client().get("/health").status()).isEqualTo(503);
             CommandResult during = diagnose(charlie);
             assertThat(during.status()).isOne();
             assertThat(during.out()).contains("the disk is stalled", "check the disk");
 
             Files.delete(stall);
-            network.awaitHeight(charlie, network.height(network.member(ALICE)));
-            network.awaitStatus(charlie, "/health", 200);
+            charlie.client().awaitHeight(cluster.node("alice").head().height().number());
+            charlie.client().awaitStatus("/health", 200);
             CommandResult after = diagnose(charlie);
             assertThat(after.out()).contains("the disk was stalled", "check the disk");
-            String log = network.process(charlie).out();
+            String log = charlie.process().out();
             assertThat(log).contains("the disk is stalled", "the disk responds again");
             assertThat(log + during.out() + after.out()).doesNotContain("pruned", "left behind", "--sync snapshot");
         }
     }
 
-    private static CommandResult diagnose(Member member) {
+    private static CommandResult diagnose(MemberProcess member) {
         return CommandResult.of("diagnose", "--rpc", member.client().url().toString());
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.e2e;
 
 import io.quorate.cli.devnet.FreePorts;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -14,5 +15,10 @@ final class TestPorts {
 
     static int free() {
         return PORTS.from(ThreadLocalRandom.current().nextInt(12_000, 29_000));
+    }
+
+    /** The settings with which a node of an {@code InProcessCluster} keeps its ports when it restarts. */
+    static Map<String, String> fixed() {
+        return Map.of("port", String.valueOf(free()), "rpc-port", String.valueOf(free()));
     }
 }

@@ -2,13 +2,17 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import io.quorate.cli.CommandResult;
+import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.network.http.TlsPaths;
+import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +26,20 @@ class TokenTest {
     @TempDir
     Path directory;
 
+    private final int port = TestPorts.free();
     private final List<String> printed = new ArrayList<>();
+
+    @AutoClose
+    private final LogCapture log = new LogCapture("quorate", Level.INFO);
+
+    /** Behind a proxy, even a node of a development chain trusts no address. */
+    private InProcessCluster.Builder behindAProxy() {
+        OperatorTokens.useTestDirectory();
+        return InProcessCluster.in(directory)
+                .validators("alice")
+                .setting("rpc-port", String.valueOf(port))
+                .setting("rpc-behind-proxy", "true");
+    }
 
     private CommandResult run(String line) {
         CommandResult result = CommandResult.of(line.split(" "));
@@ -46,10 +63,10 @@ class TokenTest {
     void behindNginxACiJobVotesAsItsInstanceAndCanDoNothingElse() throws Exception {
         TestAuthority authority = new TestAuthority(directory, "ca");
         Path token = directory.resolve("ci.token");
-        try (DevNode node = DevNode.start(directory, "--rpc-behind-proxy", "--rpc-hosts", "node.example.org");
-                Nginx nginx = Nginx.start(
-                        directory, authority.issue("EC"), node.member().rpc())) {
-            String operator = " --rpc " + node.client().url();
+        try (InProcessCluster cluster =
+                        behindAProxy().setting("rpc-hosts", "node.example.org").start();
+                Nginx nginx = Nginx.start(directory, authority.issue("EC"), port)) {
+            String operator = " --rpc " + cluster.node("alice").rpcUrl();
             succeed("register ci" + operator);
             succeed("register security" + operator);
             succeed("token create ci --scope vote:ci --out " + token + operator);
@@ -85,9 +102,9 @@ class TokenTest {
             succeed("token revoke ci" + operator);
             assertThat(fail(GATE_FAILED, GATE + job)).contains("invalid token");
 
-            node.process().kill();
+            cluster.stop("alice");
             assertThat(fail(1, "status" + job)).contains("the proxy got no response from the node", "HTTP 502");
-            printed.add(node.process().toString());
+            printed.addAll(log.lines());
             assertThat(printed).noneMatch(text -> text.contains(secret));
         }
     }
@@ -97,14 +114,13 @@ class TokenTest {
         TestAuthority authority = new TestAuthority(directory, "ca");
         TlsPaths tls = authority.issue("EC");
         Path token = directory.resolve("bench.token");
-        try (DevNode node = DevNode.start(
-                directory,
-                "--rpc-behind-proxy", // so that this development node trusts no address
-                "--rpc-tls-cert=" + tls.certificate(),
-                "--rpc-tls-key=" + tls.key())) {
+        try (InProcessCluster cluster = behindAProxy()
+                .setting("rpc-tls-cert", tls.certificate().toString())
+                .setting("rpc-tls-key", tls.key().toString())
+                .start()) {
             succeed("token create bench --scope submit --out " + token + " --rpc "
-                    + node.client().url());
-            String url = " --rpc https://localhost:" + node.member().rpc();
+                    + cluster.node("alice").rpcUrl());
+            String url = " --rpc https://localhost:" + port;
             String trust = " --rpc-ca-file " + authority.file();
             String bench = "bench --duration 1s --warmup 0s" + url;
 
@@ -116,10 +132,9 @@ class TokenTest {
 
             TestAuthority next = new TestAuthority(directory, "next");
             next.issue("RSA");
-            Await.until(
-                    "the new certificate",
-                    node.process()::toString,
-                    () -> node.process().out().contains("reloaded the TLS certificate"));
+            cluster.await(
+                    "the node has the new certificate",
+                    () -> log.lines().stream().anyMatch(line -> line.contains("reloaded the TLS certificate")));
             succeed("status" + url + " --rpc-ca-file " + next.file());
             assertThat(fail(1, "status" + url + trust)).contains("certificate verification failed");
         }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.Approval;
-import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.receipt.Check;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +24,9 @@ class TypeScriptClientTest {
 
     private static Shell shell;
 
+    @AutoClose
+    private static InProcessCluster local;
+
     /** The page builds the package and runs its example, here in a copy of the repository that has no Java. */
     @BeforeAll
     static void followThePage(@TempDir Path directory) throws Exception {
@@ -29,8 +34,10 @@ class TypeScriptClientTest {
         shell = Shell.in(directory);
         run("(cd '" + Path.of("..").toAbsolutePath() + "' && tar -c --exclude=typescript/{node_modules,build,dist}"
                 + " typescript docs config/chains */src/main/proto .editorconfig) | tar -x");
-        Walkthrough.follow(
-                Document.of("build/typescript.md"), shell, SharedNodes.local().members());
+        local = InProcessCluster.in(directory.resolve("local"))
+                .developmentChain("local")
+                .start();
+        Walkthrough.follow(Document.of("build/typescript.md"), shell, local.nodes());
     }
 
     @Test
@@ -61,7 +68,7 @@ class TypeScriptClientTest {
 
     @Test
     void itWritesAtOneValidatorAndReadsAtAnother() throws Exception {
-        runTests(environment(SharedNodes.local(), CHAINS.resolve("local.json")), "test:network");
+        runTests(environment(local), "test:network");
     }
 
     @Test
@@ -71,19 +78,17 @@ class TypeScriptClientTest {
                 (ObjectNode) Rpc.JSON.readTree(CHAINS.resolve("dev.json").toFile());
         genesis.put("scheme", "ed25519,ml-dsa-65,ed25519+ml-dsa-65").put("maxBlockBytes", 8_000_000);
         Path file = Files.writeString(directory.resolve("genesis.json"), genesis.toString());
-        try (TestNetwork network = new TestNetwork(directory, file.toString(), DevelopmentKeys.ALICE)) {
-            network.startAll();
-            network.awaitHeight(network.member(DevelopmentKeys.ALICE), 1);
-
-            runTests(environment(network, file), "test:network");
-            runTests(environment(network, file) + " CHROMIUM='" + chromium + "'", "test:browser");
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).developmentChain(file.toString()).start()) {
+            runTests(environment(cluster), "test:network");
+            runTests(environment(cluster) + " CHROMIUM='" + chromium + "'", "test:browser");
         }
     }
 
-    private static String environment(TestNetwork network, Path genesis) {
-        return network.members().stream()
-                .map(member -> member.client().url().toString())
-                .collect(Collectors.joining(",", "QUORATE_GENESIS='" + genesis + "' QUORATE_RPC=", ""));
+    private static String environment(InProcessCluster cluster) {
+        return cluster.nodes().stream()
+                .map(ClusterNode::rpcUrl)
+                .collect(Collectors.joining(",", "QUORATE_GENESIS='" + cluster.genesisFile() + "' QUORATE_RPC=", ""));
     }
 
     private static String runTests(String environment, String script) throws IOException, InterruptedException {

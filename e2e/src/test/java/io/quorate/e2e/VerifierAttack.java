@@ -2,7 +2,6 @@ package io.quorate.e2e;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.protocol.codec.Limits;
@@ -22,14 +21,13 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
  * Makes messages that are expensive to verify, and for which no penalty is provable: in turn a signed proposal for a distant
- * view, and a batch of expired transactions. Each is made of 450 transactions of a key of its own, or as many as fit.
+ * view, and a batch of expired transactions. Each is made of 450 transactions of the attacker's operator key, or as many as fit.
  */
 final class VerifierAttack {
     private static final int TRANSACTIONS = 450;
@@ -42,22 +40,22 @@ final class VerifierAttack {
     private final List<List<Transaction>> bodies;
     private int sent;
 
-    VerifierAttack(ChainId chain, Signer validator) {
+    VerifierAttack(ChainId chain, Signer validator, Signer operator) {
         this.chain = chain;
         this.validator = validator;
         this.bodies = IntStream.range(0, BODIES)
-                .mapToObj(number -> body(chain, number))
+                .mapToObj(number -> body(chain, operator, number))
                 .toList();
     }
 
-    private static List<Transaction> body(ChainId chain, int number) {
-        Signer sender = SignatureSchemes.ed25519()
-                .signer(ByteBuffer.allocate(32).putInt(number).array());
+    private static List<Transaction> body(ChainId chain, Signer sender, int number) {
         return IntStream.range(0, TRANSACTIONS)
                 .mapToObj(salt -> new Transaction.Draft(
-                        chain, sender.publicKey(), new Transaction.Salt(0, salt), new BlockTime(1), List.of(new byte[] {
-                            6
-                        })))
+                        chain,
+                        sender.publicKey(),
+                        new Transaction.Salt(number, salt),
+                        new BlockTime(1),
+                        List.of(new byte[] {6})))
                 .map(draft -> draft.signed(sender.sign(draft.signingBytes())))
                 .toList();
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -27,13 +29,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the commands in docs/build/voting.md, and other uses of voting on the command line. */
 @TestInstance(Lifecycle.PER_CLASS)
 class VotingOverRpcTest {
+    @AutoClose
+    private InProcessCluster cluster;
+
     private String url = "";
     private Shell shell = new Shell(Path.of(""), Path.of(""));
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
         shell = Shell.in(directory);
-        url = SharedNodes.dev().client().url().toString().replaceFirst("/$", "");
+        cluster = InProcessCluster.in(directory).developmentChain("dev").start();
+        url = cluster.node("alice").rpcUrl();
     }
 
     private Programs.Ran runScript(String lines) throws Exception {
@@ -73,12 +79,17 @@ class VotingOverRpcTest {
         return shell.directory().resolve(name);
     }
 
-    /** Only the node's address differs from the page. */
+    /** Only the node's address and the time for commitments differ from the page. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void theCommandsInVotingMdWork() throws Exception {
         String printed = Walkthrough.follow(
-                Document.of("build/voting.md"), shell, List.of(SharedNodes.dev().member()));
+                new Document(Document.of("build/voting.md")
+                        .text()
+                        .replace("--commits-until 45s", "--commits-until 20s")
+                        .replace("sleep 46", "sleep 20")),
+                shell,
+                cluster.nodes());
 
         assertThat(printed)
                 .containsSubsequence(
@@ -103,7 +114,7 @@ class VotingOverRpcTest {
         Keystore.open(keys).store("own", DevelopmentKeys.FERDIE.account(), Optional.empty());
         succeeds("register pinning");
         succeeds("vote --instance pinning --decision pinned --value yes --total-instances 1");
-        JsonNode head = SharedNodes.dev().client().result("chain.head", Map.of());
+        JsonNode head = new Rpc(cluster.node("alice")).result("chain.head", Map.of());
         String height = " --trusted " + head.path("height").asText() + ":";
         String right = height + head.path("id").asText();
         String forked = height + head.path("parentId").asText();
@@ -180,8 +191,9 @@ class VotingOverRpcTest {
             kept = files.findFirst().orElseThrow();
         }
 
-        try (DevNode second = DevNode.start(directory).atHeight(1)) {
-            String there = " --rpc " + second.client().url();
+        try (InProcessCluster second =
+                InProcessCluster.in(directory).developmentChain("dev").start()) {
+            String there = " --rpc " + second.node("alice").rpcUrl();
             for (String command : List.of(register, open)) {
                 assertThat(CommandResult.of((command + there).split(" ")).status())
                         .isZero();
@@ -204,13 +216,20 @@ class VotingOverRpcTest {
         String own = " --key " + file("own/keystore/own.json");
         succeeds("register owned" + own);
         succeeds("register tardy" + own);
-        succeeds("open vault --secret --total-instances 1 --commits-until 30s --reveals-until 10m" + own);
+        succeeds("open vault --secret --total-instances 1 --commits-until 10s --reveals-until 10m" + own);
         String ballot = " --instance owned --decision vault" + own + " --ballots ";
         assertThat(succeeds("commit --value gold" + ballot + file("kept"))).contains("commitment 1 on \"vault\"");
-        succeeds("open brief --secret --total-instances 2 --commits-until 30s --reveals-until 31s" + own);
+        succeeds("open brief --secret --total-instances 2 --commits-until 10s --reveals-until 11s" + own);
         String brief = " --instance owned --decision brief" + own + " --ballots " + file("briefs");
         succeeds("commit --value gold" + brief);
-        scriptSucceeds("cp -rp kept forged; sed -i s/gold/lead/ forged/*; sleep 32");
+        scriptSucceeds("cp -rp kept forged; sed -i s/gold/lead/ forged/*");
+        Rpc node = new Rpc(cluster.node("alice"));
+        node.await(
+                "the end of the brief ballot",
+                () -> node.result("system.get_state", Map.of("decision", "brief"))
+                        .at("/decision/status")
+                        .asText()
+                        .equals("EXPIRED"));
 
         assertThat(fails("reveal" + brief)).contains("DECISION_CLOSED");
         assertThat(fails("commit --instance tardy --decision vault --value gold --ballots " + file("late") + own))

@@ -2,6 +2,7 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.cluster.ClusterNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -32,14 +33,14 @@ final class Walkthrough {
     private Walkthrough() {}
 
     /** Runs the page with these nodes in place of a devnet's, and returns all that it printed. */
-    static String follow(Document page, Shell shell, List<Member> nodes) throws IOException, InterruptedException {
+    static String follow(Document page, Shell shell, List<ClusterNode> nodes) throws IOException, InterruptedException {
         List<MatchResult> steps = STEP.matcher(page.text()).results().toList();
         assertThat(steps).isNotEmpty();
         String script = steps.stream().map(Walkthrough::script).collect(Collectors.joining("", PRELUDE, ""));
         for (int i = 0; i < nodes.size(); i++) {
             script = script.replace(
                     "127.0.0.1:" + (FIRST_RPC_PORT + i),
-                    "127.0.0.1:" + nodes.get(i).rpc());
+                    "127.0.0.1:" + nodes.get(i).rpcPort());
         }
 
         Programs.Ran ran = shell.run(script);

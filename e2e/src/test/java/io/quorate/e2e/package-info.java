@@ -1,8 +1,9 @@
 /**
- * End-to-end tests. They run whole nodes as processes, with the command line that an operator uses.
+ * End-to-end tests. They use whole nodes through their ports, commands and files, as operators and applications do.
  *
- * <p>The tests use only a node's ports, output and files. They wait for events with long timeouts, and never measure
- * time.
+ * <p>Nodes run in the test's own process, in an {@code InProcessCluster} or on a {@code Machine}. A node gets a process of
+ * its own, a {@code MemberProcess}, only if the test kills it, signals it, or reads its exit status. The tests wait for
+ * events with long timeouts, and never measure time.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.e2e;

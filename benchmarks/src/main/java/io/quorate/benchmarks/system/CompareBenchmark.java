@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -69,17 +70,8 @@ public final class CompareBenchmark implements Callable<Integer> {
                     "Keys to write before OPERATIONS. Its runs add more, and are twice as long as others. Default: 2000000.")
     private long keys = 2_000_000;
 
-    @Option(
-            names = "--warmup",
-            paramLabel = "SECONDS",
-            description = "Load on each new network before it is measured. Default: 110.")
-    private Duration warmup = Duration.ofSeconds(110);
-
-    @Option(names = "--duration", paramLabel = "SECONDS", description = "Length of a run. Default: 15.")
-    private Duration duration = Duration.ofSeconds(15);
-
-    @Option(names = "--runs", paramLabel = "N", description = "Runs of each measurement. Default: 3.")
-    private int runs = 3;
+    @Mixin
+    private final RunOptions timing = new RunOptions(110, 15);
 
     private CompareBenchmark() {}
 
@@ -107,12 +99,12 @@ public final class CompareBenchmark implements Callable<Integer> {
     private void costs(ClusterPlan plan) throws IOException, InterruptedException {
         try (MeasuredCluster mixed = MeasuredCluster.of(plan)) {
             mixed.start();
-            mixed.warmUp(warmup, rows.contains(Comparison.TRANSACTIONS) ? MANY_CLIENTS : NEW_KEYS);
+            mixed.warmUp(timing.warmup(), rows.contains(Comparison.TRANSACTIONS) ? MANY_CLIENTS : NEW_KEYS);
             if (rows.contains(Comparison.TRANSACTIONS)) {
-                for (int run = 0; run < runs; run++) {
+                for (int run = 0; run < timing.runs(); run++) {
                     report(
                             "600 clients: CPU a transaction, us",
-                            measure(mixed, duration, MANY_CLIENTS),
+                            measure(mixed, timing.duration(), MANY_CLIENTS),
                             ProcessUsage::cpuMicros,
                             1);
                 }
@@ -136,8 +128,8 @@ public final class CompareBenchmark implements Callable<Integer> {
 
     private void operations(MeasuredCluster mixed) throws IOException, InterruptedException {
         Cost total = new Cost(ProcessUsage.NONE, ProcessUsage.NONE, 0);
-        for (int run = 0; run < runs; run++) {
-            Cost cost = measure(mixed, duration.multipliedBy(2), NEW_KEYS);
+        for (int run = 0; run < timing.runs(); run++) {
+            Cost cost = measure(mixed, timing.duration().multipliedBy(2), NEW_KEYS);
             reportOperations("16 operations", cost);
             total = total.plus(cost);
         }
@@ -168,13 +160,13 @@ public final class CompareBenchmark implements Callable<Integer> {
                         MeasuredCluster.of(plan.withBuilds(Collections.nCopies(MeasuredCluster.SIZE, other)))) {
             for (MeasuredCluster cluster : List.of(own, others)) {
                 cluster.start();
-                cluster.warmUp(warmup);
+                cluster.warmUp(timing.warmup());
             }
-            for (int run = 0; run < runs; run++) {
+            for (int run = 0; run < timing.runs(); run++) {
                 others.awaitIdle();
-                Load first = own.load(Row.WARMUP, duration);
+                Load first = own.load(Row.WARMUP, timing.duration());
                 own.awaitIdle();
-                Load second = others.load(Row.WARMUP, duration);
+                Load second = others.load(Row.WARMUP, timing.duration());
                 report("one client: p50, ms", first.p50(), second.p50());
                 report("one client: p99, ms", first.p99(), second.p99());
             }

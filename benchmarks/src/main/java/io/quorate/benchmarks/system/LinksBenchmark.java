@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code scripts/benchmark links}: how many link delays a client waits. */
@@ -23,17 +24,8 @@ public final class LinksBenchmark implements Callable<Integer> {
     @Option(names = "--delay", paramLabel = "MILLISECONDS", description = "One-way delay of a link. Default: 50.")
     private int delayMillis = 50;
 
-    @Option(
-            names = "--warmup",
-            paramLabel = "SECONDS",
-            description = "Load on each new network before it is measured. Default: 60.")
-    private Duration warmup = Duration.ofSeconds(60);
-
-    @Option(names = "--duration", paramLabel = "SECONDS", description = "Length of a run. Default: 8.")
-    private Duration duration = Duration.ofSeconds(8);
-
-    @Option(names = "--runs", paramLabel = "N", description = "Runs of each measurement. Default: 3.")
-    private int runs = 3;
+    @Mixin
+    private final RunOptions timing = new RunOptions(60, 8);
 
     private LinksBenchmark() {}
 
@@ -54,11 +46,11 @@ public final class LinksBenchmark implements Callable<Integer> {
             cluster.start();
             // Slow links make too few blocks for Java to compile their code.
             cluster.setLinkDelay(Duration.ZERO);
-            cluster.warmUp(warmup);
+            cluster.warmUp(timing.warmup());
             cluster.setLinkDelay(Duration.ofMillis(delayMillis));
             cluster.awaitProxiedLinks();
-            for (int run = 0; run < runs; run++) {
-                Load load = cluster.load(Duration.ofSeconds(1), duration);
+            for (int run = 0; run < timing.runs(); run++) {
+                Load load = cluster.load(Duration.ofSeconds(1), timing.duration());
                 cluster.awaitProxiedLinks();
                 sink.add("one client: p50, ms", load.p50());
                 sink.add("one client: p99, ms", load.p99());

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code scripts/benchmark validators}: how latency and the cost of a block grow with the validator set. */
@@ -41,17 +42,8 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     @Option(names = "--plot", paramLabel = "FILE", description = "Also draw the medians into this SVG file.")
     private Optional<Path> plotFile = Optional.empty();
 
-    @Option(
-            names = "--warmup",
-            paramLabel = "SECONDS",
-            description = "Load on each new network before it is measured. Default: 15.")
-    private Duration warmup = Duration.ofSeconds(15);
-
-    @Option(names = "--duration", paramLabel = "SECONDS", description = "Length of a run. Default: 8.")
-    private Duration duration = Duration.ofSeconds(8);
-
-    @Option(names = "--runs", paramLabel = "N", description = "Runs of each measurement. Default: 3.")
-    private int runs = 3;
+    @Mixin
+    private final RunOptions timing = new RunOptions(15, 8);
 
     private ValidatorsBenchmark() {}
 
@@ -86,12 +78,12 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
         int[] all = IntStream.range(0, size).toArray();
         try (MeasuredCluster cluster = MeasuredCluster.of(plan)) {
             cluster.start();
-            cluster.warmUp(warmup, "--timeout", "60s");
-            for (int run = 0; run < runs; run++) {
+            cluster.warmUp(timing.warmup(), "--timeout", "60s");
+            for (int run = 0; run < timing.runs(); run++) {
                 double sentBefore = cluster.meanSentBytes();
                 long from = cluster.height(0);
                 ProcessUsage before = cluster.meanUsage(all);
-                Load load = cluster.load(Duration.ofSeconds(1), duration);
+                Load load = cluster.load(Duration.ofSeconds(1), timing.duration());
                 long blocks = cluster.height(0) - from;
                 double cpu = cluster.meanUsage(all).minus(before).per(blocks).cpuMicros();
                 double sent = (cluster.meanSentBytes() - sentBefore) / blocks;

@@ -117,7 +117,8 @@ public final class ChainRestart implements AutoCloseable {
                 GenesisFile.write(successor(old.chain(), sorted, parameters, Hash.ZERO)), "the new genesis");
         try (BasePath base = BasePath.open(scratch.resolve("new"));
                 StoreRestorer restorer = new StagingDirectory(base, draft.chain()).open()) {
-            return GenesisFile.write(successor(draft.chain(), sorted, parameters, inherit(draft, restorer)));
+            inherit(draft, restorer);
+            return GenesisFile.write(successor(draft.chain(), sorted, parameters, restorer.buildTree()));
         }
     }
 
@@ -153,15 +154,16 @@ public final class ChainRestart implements AutoCloseable {
         }
         try (BasePath base = BasePath.open(scratch.resolve("new"));
                 StoreRestorer restorer = new StagingDirectory(base, genesis.chain()).open()) {
-            if (!genesis.equals(
-                    successor(genesis.chain(), genesis.members(), parameters, inherit(genesis, restorer)))) {
+            inherit(genesis, restorer);
+            new ChainSnapshots().derive(restorer, NO_PROGRESS);
+            if (!genesis.equals(successor(genesis.chain(), genesis.members(), parameters, restorer.buildTree()))) {
                 throw OperatorException.failure(
                         "the new genesis does not match the state or the rules of the old chain: "
                                 + (genesis.parameters().equals(parameters)
                                         ? "do not use it, and create it yourself with quorate restart plan"
                                         : "it has other parameters (see quorate genesis show); if you agreed to them, pass the same options as to quorate restart plan"));
             }
-            new ChainSnapshots().derive(restorer, NO_PROGRESS);
+
             BlockStore.Commit first = chain.genesisBlock();
             restorer.seal(new Beginning(first, first.block(), first.next().orElseThrow(), List.of()));
             new StagingDirectory(base, genesis.chain()).install();
@@ -189,8 +191,8 @@ public final class ChainRestart implements AutoCloseable {
                         new Genesis.Restart(old.chain(), last.height(), last.id(), root));
     }
 
-    /** Writes the proven entries of the new state and their tree, and returns its root. */
-    private Hash inherit(Genesis genesis, StoreRestorer restorer) {
+    /** Writes the proven entries of the new state. */
+    private void inherit(Genesis genesis, StoreRestorer restorer) {
         try (StateView view = oldStore.snapshot()) {
             ChainSnapshots.forProven(
                     view, batch -> restorer.put(RestartState.inherit(restorer.state(), batch), NO_PROGRESS));
@@ -199,7 +201,6 @@ public final class ChainRestart implements AutoCloseable {
                 OperatorException.check(
                         "the new genesis: ", () -> RestartState.seatValidators(restorer.state(), genesis)),
                 NO_PROGRESS);
-        return restorer.buildTree();
     }
 
     @Override

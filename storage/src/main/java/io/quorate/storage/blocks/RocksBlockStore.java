@@ -34,12 +34,15 @@ import io.quorate.storage.state.StateView;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Stores the finalized chain and its state in RocksDB. Each commit is one write batch; one sync makes all earlier
@@ -72,6 +75,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     /** Number of index entries examined for one write batch. */
     private static final int INDEX_BATCH = 4_096;
+
+    /** Bounds the memory that pruning the index takes after very many blocks were removed. */
+    private static final int MAX_REMEMBERED_HEIGHTS = 100_000;
 
     /** Number of unfinalized blocks read at a time. */
     private static final int UNFINAL_PAGE = 64;
@@ -523,13 +529,18 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      * #canReclaimSpace} says so.
      */
     public void reclaimSpace() {
-        if (oldest.isAfter(indexPruned)) {
+        boolean prunesIndex = oldest.isAfter(indexPruned);
+        if (prunesIndex) {
             // Before the wait for open views, which hold these entries too.
             pruneIndex();
             indexPruned = oldest;
         }
         Removed removed = unreclaimed.orElseGet(() -> new Removed(oldest, database.whenViewsClosed()));
         if (removed.unreferenced().getAsBoolean()) {
+            if (!prunesIndex) {
+                // Otherwise pruning the index has just written a checkpoint.
+                recent.checkpoint();
+            }
             reclaim(removed.below());
             unreclaimed = removed();
         } else {
@@ -551,7 +562,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     private void reclaim(Height end) {
-        recent.checkpoint();
         database.flush();
         boolean whole = true;
         for (Column column : BY_HEIGHT) {
@@ -575,6 +585,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         // Read first: the checkpoint makes this block durable, so what has expired by its time never executes again.
         BlockTime now = head.map(last -> last.block().header().time()).orElse(BlockTime.EPOCH);
         recent.checkpoint();
+        // The index is ordered by id, so each block's transactions are spread over all of it.
+        Map<Height, Boolean> kept = new HashMap<>();
+        Predicate<Location> isKept = location -> kept.computeIfAbsent(location.height(), height -> isKept(location));
         try {
             Iterator<Database.Entry> entries = database.scan(Column.TRANSACTIONS, new byte[0], LAST_HASH);
             while (entries.hasNext()) {
@@ -584,11 +597,14 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
                         IndexedTransaction indexed =
                                 decode(Column.TRANSACTIONS, entry.value(), IndexedTransaction::fromBytes);
                         if (now.isAfter(indexed.expiry())
-                                && indexed.location().filter(this::isKept).isEmpty()) {
+                                && indexed.location().filter(isKept).isEmpty()) {
                             changes.delete(Column.TRANSACTIONS, entry.key());
                         }
                     }
                     changes.write();
+                }
+                if (kept.size() > MAX_REMEMBERED_HEIGHTS) {
+                    kept.clear();
                 }
             }
         } catch (StorageException e) {

@@ -46,6 +46,9 @@ public final class StoreRestorer implements StagingStore {
     private final StateCache cache;
     private boolean open = true;
 
+    /** The root of the tree that was built last, unless an entry has changed since. */
+    private Optional<Hash> builtRoot = Optional.empty();
+
     private StoreRestorer(BasePath base, Database database, RocksLimits limits) {
         this.base = base;
         this.cache = new StateCache(limits.cacheBytes() / 3);
@@ -119,6 +122,7 @@ public final class StoreRestorer implements StagingStore {
 
     @Override
     public void put(StateChanges entries, byte[] progress) {
+        builtRoot = Optional.empty();
         try (Database.Changes changes = database.new Changes()) {
             entries.entries().forEach((key, value) -> {
                 if (value.isPresent()) {
@@ -135,6 +139,7 @@ public final class StoreRestorer implements StagingStore {
 
     @Override
     public void delete(byte[] from, byte[] to) {
+        builtRoot = Optional.empty();
         try (Database.Changes changes = database.new Changes()) {
             changes.deleteRange(Column.STATE, from, to);
             changes.deleteRange(Column.TRANSACTIONS, from, to);
@@ -146,7 +151,9 @@ public final class StoreRestorer implements StagingStore {
     /** Builds the tree of the entries that are written, and returns its root. */
     public Hash buildTree() {
         try (RocksStateDisk state = new RocksStateDisk(database)) {
-            return state.rebuildTree();
+            Hash root = state.rebuildTree();
+            builtRoot = Optional.of(root);
+            return root;
         }
     }
 
@@ -155,7 +162,7 @@ public final class StoreRestorer implements StagingStore {
         Block head = beginning.head();
         EpochStart epoch = beginning.epoch();
         StateRange pages = StagingStore.treeRange();
-        if (!buildTree().equals(head.header().stateRoot())) {
+        if (!builtRoot.orElseGet(this::buildTree).equals(head.header().stateRoot())) {
             throw abandon(head);
         }
         try (Database.Changes changes = database.new Changes()) {

@@ -31,7 +31,7 @@ class RestoredStateTest {
     /** Copies what can be proven, entry by entry, and recreates the rest. */
     static SortedMap<StateKey, byte[]> restored(SortedMap<StateKey, byte[]> source, Hash root) {
         TreeMap<StateKey, byte[]> state = new TreeMap<>();
-        long missing = StateAudit.MISSING_AT_START;
+        long missing = 1; // the root page
         for (StateEntry entry : provable(source)) {
             assertThat(missing).isPositive();
             missing += StateAudit.check(reader(state), root, entry.key(), entry.value());

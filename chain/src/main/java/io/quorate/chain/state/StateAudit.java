@@ -13,8 +13,6 @@ import java.util.Optional;
  * entries shows when all are there. Stateless and thread-safe.
  */
 public final class StateAudit {
-    /** Number of missing entries at the start: the root page. */
-    public static final long MISSING_AT_START = 1;
 
     /** Maximum depth of a page: the path of a leaf has 64 nibbles. */
     private static final int MAX_DEPTH = 2 * Hash.SIZE - 1;

@@ -91,7 +91,7 @@ public enum Resource {
     CONNECTS(Limit.of(MEMBER, 1_000).and(PUBLIC, 1_000).and(HANDSHAKES, 1_000).perSecond(ofSeconds(4), ofSeconds(4))),
     /** Frames of any kind. An honest peer forwards at most about 1,300 a second for others: see {@code LinkBudget}. */
     PEER_FRAMES(
-            Limit.of(VALIDATOR, 10_000).and(NODES, 6_500).and(PUBLIC, 10_000).perSecond(ofSeconds(4), ofSeconds(1))),
+            Limit.of(VALIDATOR, 10_000).and(NODES, 6_500).and(PUBLIC, 10_000).perSecond(ofSeconds(4), ofSeconds(8))),
     /** Proposals and transactions that are relayed to a member's nodes. Many connections must not multiply the upload. */
     RELAYED_BYTES(Limit.of(NODES, mib(4)).perSecond(ofSeconds(8), ofSeconds(8))),
     /** New peer records, whose signatures are checked on an event loop. Records over the share are ignored. */

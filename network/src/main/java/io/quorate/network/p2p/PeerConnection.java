@@ -60,6 +60,13 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** A new connection counts as this many frames, so a member that keeps reconnecting is slowed down and named. */
     private static final int FRAMES_PER_CONNECTION = 250;
 
+    /**
+     * A sender is disconnected when its frames would require a longer pause than this. After each pause a connection is
+     * read once more, and one read can hold thousands of short frames. So pauses alone cannot keep a sender with many
+     * connections within its share. An honest sender never gets near this debt, since its frames are far longer.
+     */
+    private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
+
     private final Environment environment;
     private final PeerId id;
     private final Channel channel;
@@ -467,7 +474,12 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         lastReadNanos = System.nanoTime();
         bytesIn.addAndGet(Frame.HEADER_BYTES + frame.content().readableBytes());
         // network.md, Defence: a sender over its share is read more slowly, and is never at fault
-        ReadThrottle.delay(channel, frames.charge(scope, 1));
+        long pause = frames.charge(scope, 1);
+        if (pause > MAX_PAUSE_NANOS) {
+            disconnect("it sends frames faster than pauses can slow it down");
+            return;
+        }
+        ReadThrottle.delay(channel, pause);
         Optional<MessageReader.Received> received;
         try {
             received = read(frame);

@@ -7,7 +7,9 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.limits.LimitTree;
+import io.quorate.network.limits.Rate;
 import io.quorate.network.limits.Resource;
+import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.p2p.TestPeer.Event;
 import io.quorate.network.p2p.connection.Frame;
 import io.quorate.network.p2p.connection.FrameKind;
@@ -184,6 +186,36 @@ class HostilePeerTest {
                     .isSubsetOf(Resource.PEER_FRAMES, Resource.PEER_READ_TIME);
             assertThat(alice.faults()).isEmpty();
             assertThat(alice.network().peers()).hasSize(1);
+        }
+    }
+
+    /** Each connection is read once after each pause, so many of them would multiply the share. */
+    @Test
+    void aSenderThatPausesCannotKeepWithinItsShareIsDisconnectedWithoutAFault() throws IOException {
+        try (TestPeer alice = TestPeer.start(1);
+                RawPeer peer = new RawPeer(10, alice.socket()).handshake()) {
+            PeerId id = alice.await(Event.Connected.class, any -> true).peer();
+            ResourceScope scope = alice.network().scope(id);
+            Rate frames = alice.network().limits().rate(Resource.PEER_FRAMES);
+
+            alice.awaitThat(() -> {
+                // This is what one read of each of the sender's other connections can cost.
+                frames.charge(scope, 28 * 13_000);
+
+                return alice.network().peers().isEmpty() || !sendsPing(peer);
+            });
+
+            alice.await(Event.Disconnected.class, any -> true);
+            assertThat(alice.faults()).isEmpty();
+        }
+    }
+
+    private static boolean sendsPing(RawPeer peer) {
+        try {
+            peer.send(FrameKind.PING, new byte[0]);
+            return true;
+        } catch (IOException closed) {
+            return false;
         }
     }
 

@@ -6,6 +6,7 @@
  *   Peers          the connected peers, and what each is known to hold
  *   Relay          forwards certificates and proposals to peers that may lack them
  *   Forwarder      sends transactions and evidence, within the LinkBudget of each peer
+ *   SentBlocks     keeps a large block from being sent twice to a peer in a short time
  *   Reputation     decides what a fault costs a peer; unlike the others it is thread-safe
  *   HistoryRelay   forwards the history requests of starting validators, and the responses
  *   Fetcher        requests missing blocks and certificates, from one peer after another

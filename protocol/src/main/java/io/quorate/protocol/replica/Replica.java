@@ -10,6 +10,7 @@ import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.Relay;
 import io.quorate.protocol.gossip.RequestServer;
+import io.quorate.protocol.gossip.SentBlocks;
 import io.quorate.protocol.gossip.Standstill;
 import io.quorate.protocol.gossip.StatusGossip;
 import io.quorate.protocol.ingress.CheckedBlock;
@@ -72,6 +73,7 @@ public final class Replica implements Ingress.Knowledge {
 
     private final ReplicaPorts replicaPorts;
     private final Verifier verifier;
+    private final SentBlocks sentBlocks;
     private final Outbox outbox;
     private final Peers peers = new Peers();
     private final Relay relay;
@@ -101,7 +103,8 @@ public final class Replica implements Ingress.Knowledge {
     public Replica(ReplicaConfig config, ReplicaPorts replicaPorts, Verifier verifier) {
         this.replicaPorts = replicaPorts;
         this.verifier = verifier;
-        this.outbox = new Outbox(replicaPorts.network());
+        this.sentBlocks = new SentBlocks(replicaPorts.network(), () -> now, this::delta);
+        this.outbox = new Outbox(sentBlocks);
         if (replicaPorts.store().head().isEmpty()) {
             if (config.genesis().restart().isPresent()) {
                 throw new IllegalStateException("the store lacks the state that the restarted chain begins with");
@@ -374,6 +377,11 @@ public final class Replica implements Ingress.Knowledge {
         evidenceGossip.onDisconnected(peer);
         pool.disconnected(peer);
         forwarder.disconnected(peer);
+        sentBlocks.disconnected(peer);
+    }
+
+    private Duration delta() {
+        return effects.rules().parameters().delta();
     }
 
     // ---- messages, verified

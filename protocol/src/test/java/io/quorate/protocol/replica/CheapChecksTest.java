@@ -130,6 +130,21 @@ class CheapChecksTest {
     }
 
     @Test
+    void aLargeBlockThatWasRelayedIsSentOnRequestOnlyAfterItsCopyShouldHaveArrived() {
+        Block block = block(0);
+        solo.status(other, Solo.round(1), 0, Round.GENESIS);
+        solo.propose(block, 1, 0);
+        assertThat(solo.sent(Message.ProposalMessage.class)).isNotEmpty();
+
+        solo.from(other, new Message.BlockRequest(block.id()));
+        assertThat(solo.sent(Message.BlockResponse.class)).isEmpty();
+
+        solo.clock = solo.clock.plus(chain.genesis.delta().multipliedBy(4));
+        solo.from(other, new Message.BlockRequest(block.id())).from(other, new Message.BlockRequest(block.id()));
+        assertThat(solo.sent(Message.BlockResponse.class)).hasSize(1);
+    }
+
+    @Test
     void aSkippedBlockIsFetchedIfItIsFinalized() {
         IntStream.range(0, 3).forEach(number -> solo.propose(block(number), 1, 0));
         solo.certify(Solo.finalizes(1, 0, block(2)), 0, 1, 2, 3, 4).fire(Timer.Fetch.class);

@@ -8,16 +8,29 @@ public sealed interface Principal {
     Principal PUBLIC = new Public();
 
     /** The name of the member; empty for any other principal. */
-    default Optional<String> member() {
-        return this instanceof Member known ? Optional.of(known.name()) : Optional.empty();
-    }
+    Optional<String> member();
 
     /** A node that proved a member's node key or consensus key. */
-    record Member(String name) implements Principal {}
+    record Member(String name) implements Principal {
+        @Override
+        public Optional<String> member() {
+            return Optional.of(name);
+        }
+    }
 
     /** A node of no member that the operator named: a bootnode, a reserved node, or one added while the node runs. */
-    record Operator() implements Principal {}
+    record Operator() implements Principal {
+        @Override
+        public Optional<String> member() {
+            return Optional.empty();
+        }
+    }
 
     /** Any other node. Anybody can create any number of these. */
-    record Public() implements Principal {}
+    record Public() implements Principal {
+        @Override
+        public Optional<String> member() {
+            return Optional.empty();
+        }
+    }
 }

@@ -29,7 +29,7 @@ test('a member that exceeds its share is named', () => {
 
 test('a validator that does not sign says why', () => {
   assert.match(headline({ healthy: false, signing: 'SILENCED' }), /^bad \| This validator is not voting \| Another node is using/);
-  assert.match(headline({ healthy: false, signing: 'WRONG_KEY' }), /^bad \| This validator is not voting \| Its validator key is missing/);
+  assert.match(headline({ healthy: false, signing: 'WRONG_KEY' }), /^bad \| This validator is not voting \| Its consensus key is missing/);
 });
 
 test('a node that is behind or has just started says nothing of the chain', () => {

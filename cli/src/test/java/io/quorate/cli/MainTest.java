@@ -162,7 +162,7 @@ class MainTest {
 
         assertThat(alice.path("peerId").asText()).isEqualTo("12D3KooWLkec5mt8tz1sNZW8MMmFfMfwwMJbcpK9BhbET2dN2wj8");
         assertThat(alice.path("nodePublicKey").asText()).hasSize(64);
-        assertThat(alice.path("validatorPublicKey").asText()).hasSize(64);
+        assertThat(alice.path("consensusPublicKey").asText()).hasSize(64);
         assertThat(alice.path("scheme").asText()).isEqualTo("ed25519");
     }
 

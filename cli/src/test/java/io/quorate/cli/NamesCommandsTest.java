@@ -187,7 +187,7 @@ class NamesCommandsTest {
 
     @Test
     void anOperatorRegistersAKeyThatItNeverSees() {
-        String owner = DevelopmentKeys.ALICE.account().publicKey().toHex();
+        String owner = DevelopmentKeys.ALICE.operator().publicKey().toHex();
         for (String member : List.of("alice", "bob")) {
             CommandResult proved = CommandResult.of(
                     "member",

@@ -251,7 +251,7 @@ class TrustedBlockTest {
         all.set(0, set.size());
         List<Signature> signatures = set.validators().stream()
                 .flatMap(validator -> Stream.of(DevelopmentKeys.values())
-                        .map(keys -> keys.validator().signer())
+                        .map(keys -> keys.consensus().signer())
                         .filter(signer -> signer.publicKey().equals(validator.key())))
                 .map(signer -> signer.sign(SigningBytes.of(GENESIS.chain(), subject)))
                 .toList();

@@ -24,7 +24,7 @@ import java.util.Optional;
 public final class OfflineVerifier {
     /** The warning for users who verify without a pin. */
     public static final String UNPINNED =
-            "no trusted block given: verification assumes that no quorum of past validator keys was ever"
+            "no trusted block given: verification assumes that no quorum of past consensus keys was ever"
                     + " compromised; pin a known block with --trusted HEIGHT:ID";
 
     private final ReceiptVerifier verifier;

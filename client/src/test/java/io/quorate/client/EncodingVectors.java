@@ -242,7 +242,7 @@ final class EncodingVectors {
         terse.put("name", "defaults").put("time", "2025-01-01T02:00:00.5+02:00").put("epochDuration", "2h");
         terse.withObject("/validators/0")
                 .put("stake", (1L << 60) + 1)
-                .put("consensusKey", ALICE.validator().publicKey().toHex().toUpperCase(Locale.ROOT));
+                .put("consensusKey", ALICE.consensus().publicKey().toHex().toUpperCase(Locale.ROOT));
         out.genesis("defaults", terse);
 
         SourceContext settings =

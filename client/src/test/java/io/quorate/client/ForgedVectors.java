@@ -175,6 +175,6 @@ final class ForgedVectors {
     }
 
     private static Validator validator(DevelopmentKeys keys, long power) {
-        return new Validator(keys.validator().publicKey(), new VotingPower(power));
+        return new Validator(keys.consensus().publicKey(), new VotingPower(power));
     }
 }

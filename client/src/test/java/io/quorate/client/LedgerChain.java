@@ -104,7 +104,7 @@ final class LedgerChain {
                                 .map(keys -> new Genesis.Member(
                                         keys.id(),
                                         signer(keys, votes).publicKey(),
-                                        keys.account().publicKey(),
+                                        keys.operator().publicKey(),
                                         stake))
                                 .toList())
                 .withStaking(new Staking(
@@ -114,7 +114,7 @@ final class LedgerChain {
                         true,
                         Stream.of(DevelopmentKeys.DAVE, DevelopmentKeys.EVE, DevelopmentKeys.FERDIE)
                                 .map(keys ->
-                                        new Staking.Allotment(keys.account().publicKey(), stake))
+                                        new Staking.Allotment(keys.operator().publicKey(), stake))
                                 .toList()))
                 .withModules(Ledger.SPECS);
     }
@@ -146,7 +146,7 @@ final class LedgerChain {
 
     Operation join(DevelopmentKeys keys) {
         Signer signer = signer(keys, votes);
-        byte[] statement = KeyProofs.join(genesis.chain(), keys.account().publicKey(), signer.publicKey());
+        byte[] statement = KeyProofs.join(genesis.chain(), keys.operator().publicKey(), signer.publicKey());
         return new StakingOperation.Join(keys.id(), signer.publicKey(), signer.sign(statement));
     }
 
@@ -216,7 +216,7 @@ final class LedgerChain {
     }
 
     private static Signer signer(DevelopmentKeys keys, SignatureScheme votes) {
-        return keys.validator(votes.members()
+        return keys.consensus(votes.members()
                         .get(List.of(DevelopmentKeys.values()).indexOf(keys)
                                 % votes.members().size()))
                 .signer();

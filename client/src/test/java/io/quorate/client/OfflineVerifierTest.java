@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 
 /** Verifies receipts of the ledger with nothing but the genesis file. */
 class OfflineVerifierTest {
-    private static final Signer ALICE = DevelopmentKeys.ALICE.account().signer();
-    private static final Signer BOB = DevelopmentKeys.BOB.account().signer();
+    private static final Signer ALICE = DevelopmentKeys.ALICE.operator().signer();
+    private static final Signer BOB = DevelopmentKeys.BOB.operator().signer();
 
     private final LedgerChain chain = new LedgerChain();
     private final OfflineVerifier verifier =
@@ -103,16 +103,16 @@ class OfflineVerifierTest {
         List<DevelopmentKeys> joining = List.of(DevelopmentKeys.DAVE, DevelopmentKeys.EVE, DevelopmentKeys.FERDIE);
         List<DevelopmentKeys> leaving = List.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE);
         for (int i = 0; i < 3; i++) {
-            chain.block(chain.transaction(joining.get(i).account().signer(), chain.join(joining.get(i))));
+            chain.block(chain.transaction(joining.get(i).operator().signer(), chain.join(joining.get(i))));
             chain.endEpoch();
-            chain.block(chain.transaction(leaving.get(i).account().signer(), new StakingOperation.Leave()));
+            chain.block(chain.transaction(leaving.get(i).operator().signer(), new StakingOperation.Leave()));
             chain.endEpoch();
         }
         chain.endEpoch();
         assertThat(chain.set().validators())
                 .extracting(Validator::key)
                 .containsExactlyInAnyOrderElementsOf(joining.stream()
-                        .map(keys -> keys.validator().publicKey())
+                        .map(keys -> keys.consensus().publicKey())
                         .toList());
         chain.block();
 

@@ -274,7 +274,7 @@ class PolicyTest {
 
     @Test
     void aMemberThatGivesItsElectorANewKeyPassesOnlyAPolicyWithoutKeys() {
-        Signer alice = DevelopmentKeys.ALICE.account().signer();
+        Signer alice = DevelopmentKeys.ALICE.operator().signer();
         String topic = "alice/release-7";
         String open = "'electors': ['alice/ann'], 'quorum': 'majority'";
         String pinned = open + ", 'keys': [" + pin("alice/ann", "real") + "]";

@@ -152,7 +152,7 @@ final class PolicyVectors {
     /** Ann and Zoe have no stake, and the account of Alice has. */
     private void weights() {
         String policy = "'electors':['ann','Zoe','staked'],'quorum':'majority','weighting':'stake'";
-        Signer staked = ALICE.account().signer();
+        Signer staked = ALICE.operator().signer();
         chain.send(staked, new RegisterInstance("staked"));
         open("weighted", policy, BallotRule.withoutDeadline());
         vote("ann", "approve");
@@ -178,7 +178,7 @@ final class PolicyVectors {
         chain = VectorChain.ofMembers(out, "hybrid", scheme.id());
         topic = "alice/release";
         String policy = "'electors':['alice/qa'],'quorum':'majority'";
-        Signer alice = ALICE.account().signer();
+        Signer alice = ALICE.operator().signer();
         Signer qa = scheme.signer(VectorChain.seed("qa", scheme));
         chain.send(alice, KeyPossession.registerInstance("alice/qa", qa, alice.publicKey(), List.of()));
         chain.send(alice, opening(policy, BallotRule.withoutDeadline()));

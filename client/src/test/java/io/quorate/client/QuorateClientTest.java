@@ -91,7 +91,7 @@ class QuorateClientTest {
     }
 
     private Transaction transaction() {
-        return chain.transaction(DevelopmentKeys.ALICE.account().signer(), new QuorumOperation.RegisterInstance("a"));
+        return chain.transaction(DevelopmentKeys.ALICE.operator().signer(), new QuorumOperation.RegisterInstance("a"));
     }
 
     @Test

@@ -49,8 +49,8 @@ class ReceiptJsonTest {
 
     @BeforeAll
     static void aFewReceipts() {
-        Signer alice = DevelopmentKeys.ALICE.account().signer();
-        Signer bob = DevelopmentKeys.BOB.account().signer();
+        Signer alice = DevelopmentKeys.ALICE.operator().signer();
+        Signer bob = DevelopmentKeys.BOB.operator().signer();
         Transaction good = CHAIN.transaction(
                 alice, new KvOperation.PutValue("farbe-\u00e4", Bytes.ofText("\"rot\"\n"), Optional.empty()));
         Transaction bad = CHAIN.transaction(bob, new KvOperation.DeleteValue("farbe", Optional.empty()));
@@ -137,9 +137,9 @@ class ReceiptJsonTest {
     void everyFlippedBitOfOtherReceiptsIsRefused() {
         // Sets of one validator keep the receipts short.
         LedgerChain chain = new LedgerChain(DevelopmentKeys.ALICE);
-        chain.block(chain.transaction(DevelopmentKeys.DAVE.account().signer(), chain.join(DevelopmentKeys.DAVE)));
+        chain.block(chain.transaction(DevelopmentKeys.DAVE.operator().signer(), chain.join(DevelopmentKeys.DAVE)));
         chain.endEpoch();
-        chain.block(chain.transaction(DevelopmentKeys.ALICE.account().signer(), new StakingOperation.Leave()));
+        chain.block(chain.transaction(DevelopmentKeys.ALICE.operator().signer(), new StakingOperation.Leave()));
         chain.endEpoch();
         chain.endEpoch();
         chain.block();

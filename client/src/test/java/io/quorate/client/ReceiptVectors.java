@@ -327,9 +327,9 @@ final class ReceiptVectors {
         Pin pin = Pin.of(ledger.top().header());
         for (int i = 0; i < 3; i++) {
             DevelopmentKeys joining = List.of(DAVE, EVE, FERDIE).get(i);
-            chain.send(joining.account().signer(), ledger.join(joining));
+            chain.send(joining.operator().signer(), ledger.join(joining));
             ledger.endEpoch();
-            chain.send(List.of(ALICE, BOB, CHARLIE).get(i).account().signer(), new StakingOperation.Leave());
+            chain.send(List.of(ALICE, BOB, CHARLIE).get(i).operator().signer(), new StakingOperation.Leave());
             ledger.endEpoch();
         }
         ledger.endEpoch();
@@ -355,7 +355,7 @@ final class ReceiptVectors {
 
     private void scheme(String name, String scheme) {
         VectorChain other = VectorChain.ofMembers(out, name, scheme);
-        other.send(ALICE.account().signer(), VectorChain.put("alice/colour", "blue"));
+        other.send(ALICE.operator().signer(), VectorChain.put("alice/colour", "blue"));
         Receipt receipt = other.ledger.receipt("key", "alice/colour");
         other.proven("signed with " + scheme, receipt);
         other.refused("only the first 64 bytes of a signature of " + scheme, Check.SIGNATURES, receipt, wire -> {

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** Receipts in both forms, and policies: whatever the verifier accepts is true of the chain. */
 public final class ReceiptsTarget implements FuzzTarget {
     private static final String TOPIC = "release";
-    private static final Signer SENDER = DevelopmentKeys.EVE.account().signer();
+    private static final Signer SENDER = DevelopmentKeys.EVE.operator().signer();
 
     private final LedgerChain chain = new LedgerChain(DevelopmentKeys.ALICE);
     private final OfflineVerifier verifier = new OfflineVerifier(chain.genesis);
@@ -53,7 +53,7 @@ public final class ReceiptsTarget implements FuzzTarget {
                 new QuorumOperation.OpenDecision(TOPIC, policy.rules(BallotRule.withoutDeadline())),
                 new QuorumOperation.CastVote("ann", TOPIC, "yes", Optional.empty()),
                 new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()));
-        Transaction join = transaction(DevelopmentKeys.DAVE.account().signer(), chain.join(DevelopmentKeys.DAVE));
+        Transaction join = transaction(DevelopmentKeys.DAVE.operator().signer(), chain.join(DevelopmentKeys.DAVE));
         result = chain.block(executed, join).get(0);
         chain.endEpoch();
         chain.pause(Duration.ofMinutes(3));

@@ -206,7 +206,7 @@ final class ByzantineNode implements Network, AutoCloseable {
     /** Starts the node of a founder of a development chain. */
     static ByzantineNode start(InProcessCluster cluster, DevelopmentKeys keys, String characters) throws IOException {
         SignatureScheme votes = Chains.votes(cluster.genesis());
-        return start(cluster, keys.id(), keys.node(), keys.validator(votes), keys.account(votes), characters);
+        return start(cluster, keys.id(), keys.node(), keys.consensus(votes), keys.operator(votes), characters);
     }
 
     private static ByzantineNode start(

@@ -46,7 +46,7 @@ class ConsortiumTest {
             Path.of("target/examples/escrow/target/escrow.jar").toAbsolutePath();
     private static final List<String> FOUNDERS = List.of("org-a", "org-b", "org-c", "org-d");
     private static final String AS_OWNER = " --owner-key owner/owner.json --passphrase-file owner-passphrase";
-    private static final String OPERATOR_KEY = "data/keystore/account.json";
+    private static final String OPERATOR_KEY = "data/keystore/operator.json";
 
     @TempDir
     private Path directory;
@@ -117,9 +117,9 @@ class ConsortiumTest {
 
         machine.follow(
                 addKey(machine)
-                        .replace("--purpose node", "--purpose account")
+                        .replace("--purpose node", "--purpose operator")
                         .replace("--role node", "--role operator")
-                        .replace("node.json", "account.json"),
+                        .replace("node.json", "operator.json"),
                 at("org-a"));
         Signer leaked = machine.key("second-" + OPERATOR_KEY);
         WriteLoad.put(client("org-a"), leaked, machine.name() + "/stolen");
@@ -212,7 +212,7 @@ class ConsortiumTest {
             assertThat(proposed).containsPattern("expel .*org-d");
             String revenge = id(rogue.succeed("proposal new --expel org-a" + AS_OWNER));
             String newOwner = "new-" + OPERATOR_KEY;
-            rogue.succeed("key generate --purpose account --base-path new-data --passphrase-file passphrase");
+            rogue.succeed("key generate --purpose operator --base-path new-data --passphrase-file passphrase");
             rogue.succeed("member prove-key --key-file " + newOwner
                     + " --passphrase-file passphrase --role owner --member org-d --out owner-proof.json");
             rogue.succeed("member replace-owner owner-proof.json" + AS_OWNER);

@@ -572,7 +572,7 @@ class LyingNodeTest {
         Transaction transaction = new TransactionBuilder(GENESIS.chain(), client.expiry(Duration.ofMinutes(2)))
                 .add(new QuorumOperation.RegisterInstance(instance))
                 .add(new QuorumOperation.CastVote(instance, topic, "yes", Optional.of(1)))
-                .sign(DAVE.account().signer());
+                .sign(DAVE.operator().signer());
         client.submit(transaction, Duration.ofSeconds(30));
         About about = new About.Decision(topic);
         assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))

@@ -105,7 +105,7 @@ class RecoveryTest {
         awaitBlocks(four);
 
         four.close();
-        four.follow("rm data/keystore/validator.json data/keystore/node.json");
+        four.follow("rm data/keystore/consensus.json data/keystore/node.json");
         followAsOwnerOfFour(Step.NEW_NODE_KEY);
         four.follow(lines(Step.NEW_KEY));
         awaitBlocks(four);
@@ -133,10 +133,10 @@ class RecoveryTest {
 
     @Test
     void twoSurvivorsAtDifferentHeightsRestartTheChain() throws Exception {
-        one.succeed("register ann --prefix lunch");
-        one.succeed("register ben");
-        one.succeed("open chair --secret --total-instances 1 --commits-until 10s --reveals-until 1h");
-        one.succeed("commit --instance ann --decision chair --value red --ballots ballots");
+        one.succeed("instance register ann --prefix lunch");
+        one.succeed("instance register ben");
+        one.succeed("decision open chair --secret --total-instances 1 --commits-until 10s --reveals-until 1h");
+        one.succeed("decision commit --instance ann --decision chair --value red --ballots ballots");
         one.succeed("receipt --key validator-1/colour --out before.json");
         two.close();
         one.succeed("vote --instance ann --decision lunch --value soup");
@@ -195,7 +195,7 @@ class RecoveryTest {
                         .at("/decision/status")
                         .asText()
                         .equals("REVEALING"));
-        assertThat(one.succeed("reveal --instance ann --decision chair --ballots ballots --old-chain old-genesis.json"))
+        assertThat(one.succeed("decision reveal --instance ann --decision chair --ballots ballots --old-chain old-genesis.json"))
                 .contains("decided: \"red\"");
 
         one.close();

@@ -111,7 +111,7 @@ class VotingOverRpcTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void clientsVerifyFromTheTrustedBlock(@TempDir Path keys) throws Exception {
-        Keystore.open(keys).store("own", DevelopmentKeys.FERDIE.account(), Optional.empty());
+        Keystore.open(keys).store("own", DevelopmentKeys.FERDIE.operator(), Optional.empty());
         succeeds("register pinning");
         succeeds("vote --instance pinning --decision pinned --value yes --total-instances 1");
         JsonNode head = new Rpc(cluster.node("alice")).result("chain.head", Map.of());

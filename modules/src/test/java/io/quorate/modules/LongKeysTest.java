@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** signatures.md, Accounts and transactions. */
 class LongKeysTest {
     private static final SignatureScheme HYBRID = scheme("ed25519+ml-dsa-65");
-    private static final Signer ANNA = DevelopmentKeys.ALICE.account(HYBRID).signer();
+    private static final Signer ANNA = DevelopmentKeys.ALICE.operator(HYBRID).signer();
     private static final Genesis GENESIS = LedgerTestChain.genesis(BlockTime.EPOCH);
     private static final byte[] LEAVE = new StakingOperation.Leave().encode();
 
@@ -71,7 +71,7 @@ class LongKeysTest {
     @Test
     void aChainAcceptsEd25519AndItsOwnSchemeOnly() {
         for (String sender : SignatureSchemes.IDS) {
-            byte[] bytes = signed(DevelopmentKeys.BOB.account(scheme(sender)).signer(), LEAVE)
+            byte[] bytes = signed(DevelopmentKeys.BOB.operator(scheme(sender)).signer(), LEAVE)
                     .bytes();
             for (String chain : SignatureSchemes.IDS) {
                 assertThat(accepts(scheme(chain), bytes))
@@ -151,7 +151,7 @@ class LongKeysTest {
         byte[] operation = Ledger.chain(GENESIS, votes, SignatureSchemes.ed25519())
                 .accusation(new Evidence.ConflictingCertificates(both.get(0), both.get(1)));
 
-        assertThat(signed(DevelopmentKeys.BOB.account(votes).signer(), operation)
+        assertThat(signed(DevelopmentKeys.BOB.operator(votes).signer(), operation)
                         .size())
                 .isLessThanOrEqualTo(Limits.evidenceTransaction(votes));
     }

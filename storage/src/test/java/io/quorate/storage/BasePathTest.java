@@ -120,7 +120,7 @@ class BasePathTest {
     @Test
     void keysMayExistBeforeTheFirstStart() throws IOException {
         Files.createDirectory(directory.resolve("keystore"));
-        Files.writeString(directory.resolve("keystore/validator.json"), "{}");
+        Files.writeString(directory.resolve("keystore/consensus.json"), "{}");
         BasePath.open(directory).close();
     }
 

@@ -279,7 +279,7 @@ final class GenesisReader {
     private PublicKey address(String hex) {
         require(
                 hex.length() <= 2 * PublicKey.ADDRESS_BYTES,
-                "has " + hex.length() + " characters: use the accountPublicKey of quorate key inspect");
+                "has " + hex.length() + " characters: use the operatorPublicKey of quorate key inspect");
         if (hex.length() < 2 * PublicKey.ADDRESS_BYTES) {
             return key(hex, SignatureSchemes.ed25519());
         }

@@ -44,7 +44,7 @@ public final class NodeAnswers {
             String direction,
 
             @Doc("its name, if it is a validator") Optional<String> validator,
-            @Doc("its consensus key") Optional<PublicKey> validatorKey,
+            @Doc("its consensus key") Optional<PublicKey> consensusKey,
 
             @Doc("time since its last message; an idle peer sends one every 5 s")
             long silentMillis,

@@ -23,8 +23,8 @@ final class GeneratedChain {
         List<Genesis.Member> members = basePaths.stream()
                 .map(base -> new Genesis.Member(
                         String.valueOf(base.getFileName()),
-                        key(base, KeyPurpose.VALIDATOR),
-                        key(base, KeyPurpose.ACCOUNT).address(),
+                        key(base, KeyPurpose.CONSENSUS),
+                        key(base, KeyPurpose.OPERATOR).address(),
                         template.members().get(0).stake()))
                 .toList();
         Genesis genesis = new Genesis(

@@ -76,7 +76,7 @@ public final class SchemeBenchmark implements Callable<Integer> {
 
     /** Processor time in the fastest round, as the first ones warm the compiler up. */
     private Costs measure(SignatureScheme scheme) {
-        Signer signer = DevelopmentKeys.ALICE.validator(scheme).signer();
+        Signer signer = DevelopmentKeys.ALICE.consensus(scheme).signer();
         long sign = Long.MAX_VALUE;
         long check = Long.MAX_VALUE;
         Signature[] signatures = new Signature[SIGNATURES];

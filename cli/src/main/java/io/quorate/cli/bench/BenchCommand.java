@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  quorate bench                                       one client against the local node",
             "  quorate bench --rate 2000 --duration 30s --rpc http://127.0.0.1:9944 --rpc http://127.0.0.1:9945",
-            "  quorate bench --key net/validator-1/data/keystore/account.json \\",
+            "  quorate bench --key net/validator-1/data/keystore/operator.json \\",
             "      --passphrase-file net/validator-1/passphrase      on a network of quorate testnet",
             "  quorate bench --clients 64 --operations 16 --json --out result.json"
         })

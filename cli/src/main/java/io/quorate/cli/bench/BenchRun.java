@@ -199,7 +199,7 @@ record BenchRun(
         if (signers.isEmpty()) {
             throw OperatorException.usage(
                     "only members write to this chain: pass an operator or instance key with --key FILE,"
-                            + " such as keystore/account.json in a node's base path");
+                            + " such as keystore/operator.json in a node's base path");
         }
         return senders(signers, identities);
     }

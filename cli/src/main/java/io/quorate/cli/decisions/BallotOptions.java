@@ -3,7 +3,7 @@ package io.quorate.cli.decisions;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.cli.transactions.AccountClient;
+import io.quorate.cli.transactions.SigningClient;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -36,8 +36,8 @@ final class BallotOptions {
     }
 
     /** Replaces the names by their full forms, which the commitment covers. */
-    void complete(RpcClient client, Optional<AccountClient> account) throws InterruptedException {
-        CallerNamespace own = account.isPresent() ? account.get().namespace() : CallerNamespace.ofNode(client);
+    void complete(RpcClient client, Optional<SigningClient> local) throws InterruptedException {
+        CallerNamespace own = local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client);
         instance = own.complete(instance);
         decision = own.completeTopic(decision);
     }

@@ -7,8 +7,8 @@ import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.cli.transactions.AccountClient;
 import io.quorate.cli.transactions.SecretBallot;
+import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.quorum.QuorumOperation;
@@ -48,19 +48,19 @@ public final class CommitCommand extends ClientCommand<Changed> {
         String value = valueOption.read(terminal);
         var unused = OperatorException.check(
                 "", () -> new QuorumOperation.CastVote(ballot.instance(), ballot.decision(), value, Optional.empty()));
-        Optional<AccountClient> account = signing.account(client, terminal);
-        ballot.complete(client, account);
+        Optional<SigningClient> local = signing.client(client, terminal);
+        ballot.complete(client, local);
         String decision = ballot.decision();
         String instance = ballot.instance();
         ChainId chain =
-                account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
-        SecretBallot rules = account.isPresent() ? account.get().ballot(decision) : SecretBallot.ask(client, decision);
+                local.isPresent() ? local.get().chain() : client.typed("system.get_state", QuorateClient::chain);
+        SecretBallot rules = local.isPresent() ? local.get().ballot(decision) : SecretBallot.ask(client, decision);
         BallotFile file = storeOrFind(rules, chain, ballot.directory(terminal), value);
         // ledger.md, Secret ballots: sends only the commitment, never the value or the nonce
-        if (account.isPresent()) {
-            AccountClient.Done done =
-                    account.get().perform(new QuorumOperation.CommitBallot(instance, decision, file.commitment()));
-            return account.get().answer(decision, done);
+        if (local.isPresent()) {
+            SigningClient.Done done =
+                    local.get().perform(new QuorumOperation.CommitBallot(instance, decision, file.commitment()));
+            return local.get().answer(decision, done);
         }
         return client.call(
                 "system.quorum.commit",

@@ -12,8 +12,8 @@ import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.cli.transactions.AccountClient;
 import io.quorate.cli.transactions.OperationJson;
+import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate open}: ledger.md, Decisions. */
+/** {@code quorate decision open}: ledger.md, Decisions. */
 @Command(
         name = "open",
         header = "Open a decision with custom rules.",
@@ -44,10 +44,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  quorate open release-7 --policy policy.json --until 2h",
-            "  quorate open budget --instances ann,ben,cleo --quorum supermajority --until 1h",
-            "  quorate open release-7 --group ann,ben --group cleo,dan --group eve --min-groups 2",
-            "  quorate open chair --secret --total-instances 5 --commits-until 10m --reveals-until 20m"
+            "  quorate decision open release-7 --policy policy.json --until 2h",
+            "  quorate decision open budget --instances ann,ben,cleo --quorum supermajority --until 1h",
+            "  quorate decision open release-7 --group ann,ben --group cleo,dan --group eve --min-groups 2",
+            "  quorate decision open chair --secret --total-instances 5 --commits-until 10m --reveals-until 20m"
         })
 public final class OpenCommand extends ClientCommand<Changed> {
     private static final String EQUAL = "equal";
@@ -130,15 +130,15 @@ public final class OpenCommand extends ClientCommand<Changed> {
         policy.ifPresent(this::adopt);
         check();
         var unused = rules(BlockTime.EPOCH);
-        Optional<AccountClient> account = signing.account(client, terminal);
+        Optional<SigningClient> local = signing.client(client, terminal);
         if (policy.isPresent()) {
-            checkSigner(policy.get(), account, client);
+            checkSigner(policy.get(), local, client);
         }
         ObjectNode rules = rules(client.typed("chain.head", QuorateClient::time));
-        if (account.isPresent()) {
-            CallerNamespace own = account.get().namespace();
+        if (local.isPresent()) {
+            CallerNamespace own = local.get().namespace();
             Operation operation = OperationJson.read(rules.put("operation", "openDecision"), own);
-            AccountClient.Done done = account.get().perform(operation);
+            SigningClient.Done done = account.get().perform(operation);
             return account.get().answer(own.completeTopic(decision), done);
         }
         return client.call("system.quorum.open", rules, Changed.class);
@@ -169,10 +169,10 @@ public final class OpenCommand extends ClientCommand<Changed> {
     }
 
     /** A topic is never reused, so an opening that could not meet the policy is not sent. */
-    private static void checkSigner(Policy policy, Optional<AccountClient> account, RpcClient client)
+    private static void checkSigner(Policy policy, Optional<SigningClient> local, RpcClient client)
             throws InterruptedException {
         ChainId chain =
-                account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
+                local.isPresent() ? local.get().chain() : client.typed("system.get_state", QuorateClient::chain);
         if (!chain.equals(policy.chain())) {
             throw OperatorException.failure(
                     "the policy is for chain " + policy.chain().hash().toHex() + ", not for "
@@ -180,9 +180,9 @@ public final class OpenCommand extends ClientCommand<Changed> {
         }
         Optional<PublicKey> opener = policy.opener().map(PublicKey::address);
         if (opener.isPresent()
-                && !opener.equals(account.map(own -> own.account().publicKey().address()))) {
+                && !opener.equals(local.map(own -> own.signer().publicKey().address()))) {
             throw OperatorException.usage(
-                    "the policy demands the opener " + opener.get().toHex() + ": give its key file with --key");
+                    "the policy demands the opener " + opener.get().toHex() + ": give its key file with --key-file");
         }
     }
 

@@ -11,7 +11,7 @@ import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.cli.transactions.AccountClient;
+import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.OperatorException;
@@ -24,20 +24,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate register}. */
+/** {@code quorate instance register}. */
 @Command(
         name = "register",
         header = "Register an instance, so that it can vote.",
-        description = "%nThe node generates and stores a key for the instance. Use --key to register your own key"
+        description = "%nThe node generates and stores a key for the instance. Use --key-file to register your own key"
                 + " instead. The node's operator key signs the registration.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
-            "  quorate register sensor-1",
-            "  quorate register ci --key keystore/ci.json --prefix release- --chain genesis.json",
-            "  quorate register ann --proof ann-proof.json",
-            "  quorate register sensor-1 --new-key"
+            "  quorate instance register sensor-1",
+            "  quorate instance register ci --key-file keystore/ci.json --prefix release- --chain genesis.json",
+            "  quorate instance register ann --proof ann-proof.json",
+            "  quorate instance register sensor-1 --new-key"
         })
 public final class RegisterCommand extends ClientCommand<Registered> {
     @Parameters(
@@ -79,33 +79,33 @@ public final class RegisterCommand extends ClientCommand<Registered> {
         if (newKey) {
             parameters.put("newKey", true);
         }
-        Optional<AccountClient> account = signing.account(client, terminal);
+        Optional<SigningClient> local = signing.client(client, terminal);
         if (proofFile.isPresent()) {
-            if (account.isPresent()) {
-                throw OperatorException.usage("--proof and --key are mutually exclusive");
+            if (local.isPresent()) {
+                throw OperatorException.usage("--proof and --key-file are mutually exclusive");
             }
             addProof(
                     KeyProofFile.read(proofFile.get(), Role.INSTANCE),
                     client.call("system.identity", Identity.class),
                     parameters);
         }
-        if (account.isEmpty()) {
+        if (local.isEmpty()) {
             return client.call("system.register", parameters, Registered.class);
         }
         return registerOwnKey(account.get(), client.call("system.identity", Identity.class), parameters);
     }
 
     /** The key only proves its possession; the node's operator key sends the transaction. */
-    private Registered registerOwnKey(AccountClient account, Identity operator, ObjectNode parameters)
+    private Registered registerOwnKey(SigningClient local, Identity operator, ObjectNode parameters)
             throws InterruptedException {
         String name = CallerNamespace.of(operator).complete(instance);
-        Signer key = account.account();
+        Signer key = local.signer();
         addProof(
                 KeyProofFile.of(key, required(operator.member()), required(operator.ownerKey()), Role.INSTANCE),
                 operator,
                 parameters.put("instanceId", name));
-        Registered answer = account.client().call("system.register", parameters, Registered.class);
-        account.verifyInstance(name);
+        Registered answer = local.client().call("system.register", parameters, Registered.class);
+        local.verifyInstance(name);
         return new Registered(true, name, key.publicKey().address(), answer.height(), answer.txId());
     }
 

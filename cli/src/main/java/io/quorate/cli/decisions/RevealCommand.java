@@ -7,8 +7,8 @@ import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.cli.transactions.AccountClient;
 import io.quorate.cli.transactions.SecretBallot;
+import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.decisions.Decision;
@@ -52,10 +52,10 @@ public final class RevealCommand extends ClientCommand<Changed> {
     @Override
     protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         var unused = OperatorException.check("", () -> new QuorumOperation.RegisterInstance(ballot.instance()));
-        Optional<AccountClient> account = signing.account(client, terminal);
-        ballot.complete(client, account);
+        Optional<SigningClient> local = signing.client(client, terminal);
+        ballot.complete(client, local);
         ChainId chain =
-                account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
+                local.isPresent() ? local.get().chain() : client.typed("system.get_state", QuorateClient::chain);
         Path directory = ballot.directory(terminal);
         ChainId committedOn = oldChain.map(file -> Chains.load(file).chain()).orElse(chain);
         BallotFile ballotFile = BallotFile.find(directory, committedOn, ballot.decision(), ballot.instance())
@@ -65,14 +65,14 @@ public final class RevealCommand extends ClientCommand<Changed> {
                         + " --old-chain after a chain restart; a vote cannot be revealed without its nonce"));
         requireCommitsEnded(
                 ballotFile,
-                account.isPresent()
-                        ? account.get().ballot(ballot.decision())
+                local.isPresent()
+                        ? local.get().ballot(ballot.decision())
                         : SecretBallot.ask(client, ballot.decision()));
-        if (account.isPresent()) {
-            AccountClient.Done done = account.get()
+        if (local.isPresent()) {
+            SigningClient.Done done = local.get()
                     .perform(new QuorumOperation.RevealBallot(
                             ballotFile.instance(), ballotFile.decision(), ballotFile.value(), ballotFile.nonce()));
-            return account.get().answer(ballot.decision(), done);
+            return local.get().answer(ballot.decision(), done);
         }
         return client.call(
                 "system.quorum.reveal",

@@ -8,7 +8,7 @@ import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.cli.transactions.AccountClient;
+import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.quorum.QuorumResult;
@@ -56,10 +56,10 @@ public final class VoteCommand extends ClientCommand<Voted> {
 
     @Override
     protected Voted execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        Optional<AccountClient> account = signing.account(client, terminal);
-        if (account.isPresent()) {
-            CallerNamespace own = account.get().namespace();
-            return voted(account.get()
+        Optional<SigningClient> local = signing.client(client, terminal);
+        if (local.isPresent()) {
+            CallerNamespace own = local.get().namespace();
+            return voted(local.get()
                     .perform(OperatorException.check(
                             "",
                             () -> new QuorumOperation.CastVote(
@@ -79,7 +79,7 @@ public final class VoteCommand extends ClientCommand<Voted> {
     }
 
     /** The result in the format of {@code system.quorum.vote}. */
-    private static Voted voted(AccountClient.Done done) {
+    private static Voted voted(SigningClient.Done done) {
         QuorumResult.Voted result = done.result(QuorumResult.Voted.class);
         return new Voted(
                 true,

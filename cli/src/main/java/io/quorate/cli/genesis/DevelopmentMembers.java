@@ -18,7 +18,7 @@ public final class DevelopmentMembers {
 
     /** The founder whose node runs with an option such as {@code --alice}. */
     public static Genesis.Member of(DevelopmentKeys keys, SignatureScheme votes) {
-        NodeKeySet onNode = new NodeKeySet(keys.account(votes), keys.node(), Optional.of(keys.validator(votes)));
+        NodeKeySet onNode = new NodeKeySet(keys.operator(votes), keys.node(), Optional.of(keys.consensus(votes)));
         return of(keys.id(), keys.owner(votes), onNode);
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * The keys that a new member keeps on its node: membership.md, Found a network.
  *
- * @param operator the keystore's account key
+ * @param operator the keystore's operator key
  * @param consensus empty for a member without a validator
  */
 public record NodeKeySet(KeyEntry operator, KeyEntry node, Optional<KeyEntry> consensus) {
@@ -32,9 +32,9 @@ public record NodeKeySet(KeyEntry operator, KeyEntry node, Optional<KeyEntry> co
     public static NodeKeySet of(
             SignatureScheme votes, boolean validator, BiFunction<KeyPurpose, SignatureScheme, KeyEntry> source) {
         return new NodeKeySet(
-                source.apply(KeyPurpose.ACCOUNT, votes.newest()),
+                source.apply(KeyPurpose.OPERATOR, votes.newest()),
                 source.apply(KeyPurpose.NODE, SignatureSchemes.ed25519()),
-                validator ? Optional.of(source.apply(KeyPurpose.VALIDATOR, votes)) : Optional.empty());
+                validator ? Optional.of(source.apply(KeyPurpose.CONSENSUS, votes)) : Optional.empty());
     }
 
     List<KeyEntry> all() {

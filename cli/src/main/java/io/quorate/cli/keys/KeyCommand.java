@@ -3,10 +3,10 @@ package io.quorate.cli.keys;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.cli.options.AccountOptions;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeystorePassphrase;
+import io.quorate.cli.options.OperatorKeyOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
@@ -44,12 +44,12 @@ import picocli.CommandLine.Option;
         header = "Generate, show, import and export keys.",
         synopsisSubcommandLabel = "COMMAND",
         description = "%nKeys are in DIR/keystore, one file each. The node's own keys are named node,"
-                + " validator and account.%n",
+                + " consensus and operator.%n",
         footer = {
             "",
             "Examples:",
             "  quorate key inspect --alice --json",
-            "  quorate key generate --purpose validator --base-path /var/lib/quorate --passphrase-file secret"
+            "  quorate key generate --purpose consensus --base-path /var/lib/quorate --passphrase-file secret"
         })
 public final class KeyCommand {
     private static final int MAX_SEED_FILE_BYTES = 4096;
@@ -103,13 +103,13 @@ public final class KeyCommand {
     }
 
     private static final String JSON_HELP = "Print JSON.";
-    private static final String PURPOSE_HELP = "node, validator, account, instance or owner.";
+    private static final String PURPOSE_HELP = "node, consensus, operator, instance or owner.";
     private static final String NAME_HELP = "The key file's name. Default: the purpose.";
 
     @Command(
             name = "generate",
             header = "Generate a key and store it in the keystore.",
-            footer = {"", "Example:", "  quorate key generate --purpose validator --base-path /var/lib/quorate"})
+            footer = {"", "Example:", "  quorate key generate --purpose consensus --base-path /var/lib/quorate"})
     int generate(
             @Mixin KeystoreOptions keystore,
             @Option(names = "--purpose", required = true, paramLabel = "PURPOSE", description = PURPOSE_HELP)
@@ -157,7 +157,7 @@ public final class KeyCommand {
         if (purpose == KeyPurpose.NODE && scheme != SignatureSchemes.ed25519()) {
             throw OperatorException.usage("node keys always use ed25519: omit --scheme");
         }
-        return purpose == KeyPurpose.VALIDATOR ? scheme : scheme.newest();
+        return purpose == KeyPurpose.CONSENSUS ? scheme : scheme.newest();
     }
 
     private int store(KeystoreOptions keystore, String name, KeyEntry entry, boolean json) {
@@ -180,9 +180,9 @@ public final class KeyCommand {
         }
     }
 
-    /** The chain knows accounts and instances by the addresses of their keys. */
+    /** The chain knows operators and instances by the addresses of their keys. */
     private static PublicKey onChain(KeyPurpose purpose, PublicKey key) {
-        return purpose == KeyPurpose.VALIDATOR ? key : key.address();
+        return purpose == KeyPurpose.CONSENSUS ? key : key.address();
     }
 
     private static ObjectNode describe(String name, KeyPurpose purpose, PublicKey key) {
@@ -205,7 +205,7 @@ public final class KeyCommand {
                     Path basePath,
             @Option(names = "--json", description = JSON_HELP) boolean json) {
         Path directory = NodeKeys.directory(basePath);
-        Keystore keystore = AccountOptions.keystore(basePath);
+        Keystore keystore = OperatorKeyOptions.keystore(basePath);
         ArrayNode all = Json.object().arrayNode();
         for (String name : keystore.list()) {
             Optional<KeyDescription> found = keystore.describe(name);
@@ -259,17 +259,17 @@ public final class KeyCommand {
             put(
                     shown,
                     Optional.of(keys.get().node().publicKey()),
-                    Optional.of(keys.get().validator(votes.scheme()).publicKey()),
-                    Optional.of(keys.get().account(votes.scheme()).publicKey()),
+                    Optional.of(keys.get().consensus(votes.scheme()).publicKey()),
+                    Optional.of(keys.get().operator(votes.scheme()).publicKey()),
                     votes.scheme().id());
         } else {
-            Keystore keystore = AccountOptions.keystore(basePath.orElseThrow());
+            Keystore keystore = OperatorKeyOptions.keystore(basePath.orElseThrow());
             put(
                     shown,
                     keystore.describe(KeyPurpose.NODE.id()).map(KeyDescription::publicKey),
-                    keystore.describe(KeyPurpose.VALIDATOR.id()).map(KeyDescription::publicKey),
-                    keystore.describe(KeyPurpose.ACCOUNT.id()).map(KeyDescription::publicKey),
-                    keystore.describe(KeyPurpose.VALIDATOR.id())
+                    keystore.describe(KeyPurpose.CONSENSUS.id()).map(KeyDescription::publicKey),
+                    keystore.describe(KeyPurpose.OPERATOR.id()).map(KeyDescription::publicKey),
+                    keystore.describe(KeyPurpose.CONSENSUS.id())
                             .map(KeyDescription::schemeId)
                             .orElseGet(SignatureSchemes.ed25519()::id));
         }
@@ -286,20 +286,20 @@ public final class KeyCommand {
     private static void put(
             ObjectNode shown,
             Optional<PublicKey> node,
-            Optional<PublicKey> validator,
-            Optional<PublicKey> account,
+            Optional<PublicKey> consensus,
+            Optional<PublicKey> operator,
             String scheme) {
         // The node generates its own key when it first starts.
         node.ifPresent(key -> shown.put("peerId", PeerIds.of(key).text()).put("nodePublicKey", key.toHex()));
-        validator.ifPresent(key -> shown.put("validatorPublicKey", key.toHex()));
+        consensus.ifPresent(key -> shown.put("consensusPublicKey", key.toHex()));
         shown.put("scheme", scheme);
-        account.ifPresent(key -> shown.put("accountPublicKey", key.address().toHex()));
+        operator.ifPresent(key -> shown.put("operatorPublicKey", key.address().toHex()));
     }
 
     @Command(
             name = "export",
             header = "Write a key's secret seed to a new file of mode 0600.",
-            footer = {"", "Example:", "  quorate key export --base-path DIR --name validator --out seed.hex"})
+            footer = {"", "Example:", "  quorate key export --base-path DIR --name consensus --out seed.hex"})
     int export(
             @Mixin KeystoreOptions keystore,
             @Option(names = "--name", required = true, paramLabel = "NAME", description = "The key file's name.")

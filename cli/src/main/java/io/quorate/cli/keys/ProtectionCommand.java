@@ -85,7 +85,7 @@ record ProtectionCommand(Terminal terminal) {
         Optional<PublicKey> validator() {
             Path keys = NodeKeys.directory(basePath());
             return Files.isDirectory(keys)
-                    ? Keystore.open(keys).describe(KeyPurpose.VALIDATOR.id()).map(KeyDescription::publicKey)
+                    ? Keystore.open(keys).describe(KeyPurpose.CONSENSUS.id()).map(KeyDescription::publicKey)
                     : Optional.empty();
         }
 
@@ -166,13 +166,13 @@ record ProtectionCommand(Terminal terminal) {
         }
         Optional<PublicKey> own = options.validator();
         if (own.isPresent() && history.validator().isPresent() && !own.equals(history.validator())) {
-            throw OperatorException.failure(file + " belongs to validator key "
+            throw OperatorException.failure(file + " belongs to consensus key "
                     + history.validator().get() + ", but the key in " + NodeKeys.directory(options.basePath()) + " is "
                     + own.get() + ": move the key first, or use the correct file");
         }
         Optional<PublicKey> key = own.or(history::validator);
         if (key.isEmpty() && !history.signed().isEmpty()) {
-            throw OperatorException.failure("no validator key found in " + file + " or in the keystore of "
+            throw OperatorException.failure("no consensus key found in " + file + " or in the keystore of "
                     + options.basePath() + ": import the key first (quorate key import)");
         }
         key.ifPresent(signer -> checkSignatures(options.genesis(), signer, history, file));
@@ -187,7 +187,7 @@ record ProtectionCommand(Terminal terminal) {
         SignatureScheme scheme = Chains.votes(genesis);
         for (Vote vote : history.signed()) {
             if (!scheme.verify(signer, SigningBytes.of(genesis.chain(), vote.subject()), vote.signature())) {
-                throw OperatorException.failure(file + " contains a vote, " + vote.subject() + ", that validator key "
+                throw OperatorException.failure(file + " contains a vote, " + vote.subject() + ", that consensus key "
                         + signer + " did not sign: export it again");
             }
         }

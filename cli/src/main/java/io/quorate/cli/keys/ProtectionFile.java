@@ -67,7 +67,7 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
             @Doc("the chain") ChainId chainId,
 
             @Doc("the validator's key, if the keystore has it")
-            Optional<PublicKey> validatorPublicKey,
+            Optional<PublicKey> consensusPublicKey,
 
             @Doc("nothing is signed at or below this round") Position floor,
             @Doc("the votes above the floor") List<SignedVote> signed) {}
@@ -139,7 +139,7 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
         Content content = Json.parse(Json.read(bytes), Content.class);
         return new ProtectionFile(
                 content.chainId,
-                content.validatorPublicKey,
+                content.consensusPublicKey,
                 content.floor.toRound(),
                 content.signed.stream().map(SignedVote::toVote).toList());
     }

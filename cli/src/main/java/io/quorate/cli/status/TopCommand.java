@@ -125,7 +125,7 @@ public final class TopCommand implements Callable<Integer> {
         now.peers().peers().forEach(peer -> others.put(peer.id(), peer));
         for (ValidatorLine validator : now.validators().validators()) {
             Optional<Peer> peer = others.values().stream()
-                    .filter(other -> other.validatorKey().equals(Optional.of(validator.publicKey())))
+                    .filter(other -> other.consensusKey().equals(Optional.of(validator.publicKey())))
                     .findFirst();
             peer.ifPresent(found -> others.remove(found.id()));
             boolean isSelf = state.self().equals(Optional.of(validator.member()));

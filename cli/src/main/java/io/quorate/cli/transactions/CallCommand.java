@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "call",
         header = "Call a module, and wait until the call is final.",
-        description = "%nSigned by the node's account, or locally with --key. No jar is needed. With --key,"
+        description = "%nSigned by the node's operator key, or locally with --key. No jar is needed. With --key,"
                 + " also pass --chain: otherwise the node is trusted to describe the module's messages. Names in"
                 + " the message are not completed: write MEMBER/NAME.%n",
         sortOptions = false,
@@ -49,23 +49,23 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
     @Override
     protected ModuleAnswers.Called execute(RpcClient client, Terminal terminal) throws InterruptedException {
         JsonNode message = OperatorException.check("", () -> Json.read(json.getBytes(StandardCharsets.UTF_8)));
-        Optional<AccountClient> account = signing.account(client, terminal);
-        if (account.isEmpty()) {
+        Optional<SigningClient> local = signing.client(client, terminal);
+        if (local.isEmpty()) {
             return client.call(
                     "module.call",
                     Json.object().put("module", module).set("call", message),
                     ModuleAnswers.Called.class);
         }
-        ModuleSchemas schemas = account.get().schemas();
+        ModuleSchemas schemas = local.get().schemas();
         Message call = OperatorException.check(
                 "", () -> ProtoJson.parse(ModuleNames.require(schemas, module).call(), message));
-        AccountClient.Done done = account.get().perform(schemas, Operation.of(module, call));
+        SigningClient.Done done = local.get().perform(schemas, Operation.of(module, call));
         byte[] result = RpcClient.required(done.result().results().stream().findFirst());
         return new ModuleAnswers.Called(
                 ProtoJson.ofResult(schemas, result),
                 done.height(),
                 done.id(),
-                account.get().account().publicKey().address());
+                local.get().signer().publicKey().address());
     }
 
     @Override

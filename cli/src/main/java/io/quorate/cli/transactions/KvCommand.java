@@ -69,10 +69,10 @@ public final class KvCommand {
             @Parameters(index = "1", paramLabel = "VALUE", description = "The value, as text.") String value)
             throws InterruptedException {
         RpcClient client = node.client();
-        Optional<AccountClient> account = signing.account(client, terminal);
-        String name = account.isPresent() ? account.get().namespace().complete(key) : key;
-        Written result = account.isPresent()
-                ? written(account.get()
+        Optional<SigningClient> local = signing.client(client, terminal);
+        String name = local.isPresent() ? local.get().namespace().complete(key) : key;
+        Written result = local.isPresent()
+                ? written(local.get()
                         .perform(OperatorException.check(
                                 "", () -> new KvOperation.PutValue(name, Bytes.ofText(value), Optional.empty()))))
                 : client.call("kv.put", Json.object().put("key", key).put("value", value), Written.class);
@@ -84,7 +84,7 @@ public final class KvCommand {
     }
 
     /** The result in the format of {@code kv.put}. */
-    private static Written written(AccountClient.Done done) {
+    private static Written written(SigningClient.Done done) {
         KvResult.Put result = done.result(KvResult.Put.class);
         return new Written(result.key(), result.created(), done.height(), done.id());
     }

@@ -41,9 +41,9 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:",
             "  echo '[{\"operation\":\"putValue\",\"key\":\"colour\",\"value\":\"blue\",\"absent\":true}]' |",
-            "      quorate send --key me/account.json -"
+            "      quorate send --key me/operator.json -"
         })
-public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
+public final class SendCommand extends ClientCommand<SigningClient.Submitted> {
     private static final int MAX_BYTES = 1 << 20;
     /** Strict, because a repeated member or text after the first value would otherwise be ignored silently. */
     private static final ObjectReader STRICT = CliJson.mapper()
@@ -62,14 +62,14 @@ public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
     }
 
     @Override
-    protected AccountClient.Submitted execute(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected SigningClient.Submitted execute(RpcClient client, Terminal terminal) throws InterruptedException {
         JsonNode json = read(terminal);
         // Errors in the input are reported before any node is called.
         var unused = operations(json, CallerNamespace.NONE);
-        AccountClient account = signing.account(client, terminal)
+        SigningClient local = signing.client(client, terminal)
                 .orElseThrow(
                         () -> OperatorException.usage("--key FILE is required: the transaction is signed locally"));
-        return account.submit(operations(json, account.namespace()).toArray(new Operation[0]));
+        return local.submit(operations(json, local.namespace()).toArray(new Operation[0]));
     }
 
     private JsonNode read(Terminal terminal) {
@@ -96,13 +96,13 @@ public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
     }
 
     @Override
-    protected void show(AccountClient.Submitted answer, Terminal terminal) {
+    protected void show(SigningClient.Submitted answer, Terminal terminal) {
         terminal.show("final in block " + answer.height() + ": transaction " + answer.id());
         answer.receipt()
                 .results()
                 .orElseThrow()
                 .forEach(result -> terminal.show("  "
-                        + AccountClient.Done.read(result.toBytes())
+                        + SigningClient.Done.read(result.toBytes())
                                 .map(SendCommand::shown)
                                 .orElseGet(result::toString)));
     }

@@ -38,7 +38,7 @@ public final class SigningOptions {
     private final TrustedOption trusted = new TrustedOption();
 
     /** The client that signs locally; empty if {@code --key} was not given. */
-    public Optional<AccountClient> account(RpcClient client, Terminal terminal) throws InterruptedException {
+    public Optional<SigningClient> client(RpcClient client, Terminal terminal) throws InterruptedException {
         if (file.isEmpty()) {
             if (chain.isPresent() || passphraseFile.isPresent() || trusted.pin().isPresent()) {
                 throw OperatorException.usage("--trusted, --chain and --passphrase-file require --key FILE");
@@ -48,6 +48,6 @@ public final class SigningOptions {
         Optional<ReceiptTrust> trust = trusted.receipts(chain);
         Signer signer = KeyFiles.load("--key", file.get(), passphraseFile, terminal);
         return Optional.of(
-                trust.isPresent() ? AccountClient.of(client, signer, trust.get()) : new AccountClient(client, signer));
+                trust.isPresent() ? SigningClient.of(client, signer, trust.get()) : new SigningClient(client, signer));
     }
 }

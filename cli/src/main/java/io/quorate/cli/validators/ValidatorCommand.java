@@ -14,13 +14,13 @@ import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.cli.members.GovernanceClient;
 import io.quorate.cli.members.OwnerOptions;
-import io.quorate.cli.options.AccountOptions;
+import io.quorate.cli.options.OperatorKeyOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.cli.transactions.AccountClient;
+import io.quorate.cli.transactions.SigningClient;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
@@ -110,7 +110,7 @@ public final class ValidatorCommand {
             footer = {"", "Example:", "  quorate validator join --base-path /var/lib/quorate"})
     int join(
             @Mixin ClientOptions node,
-            @Mixin AccountOptions keys,
+            @Mixin OperatorKeyOptions keys,
             @Mixin SchemeOption scheme,
             @Option(
                             names = "--proof",
@@ -118,19 +118,19 @@ public final class ValidatorCommand {
                             description = "Join with a key at a signer: a file from quorate signer prove-join.")
                     Optional<Path> proofFile)
             throws InterruptedException {
-        AccountClient operator = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
+        SigningClient operator = new SigningClient(node.client(), keys.operator(terminal, scheme.scheme()));
         MemberLine member = memberOf(operator);
         PublicKey account = member.account();
         ChainId chain = operator.chain();
         SignerProofFile proof = proofFile
                 .map(SignerProofFile::read)
-                .orElseGet(() -> SignerProofFile.toJoin(keys.validator(terminal, scheme.scheme()), chain, account));
+                .orElseGet(() -> SignerProofFile.toJoin(keys.consensus(terminal, scheme.scheme()), chain, account));
         Operation join =
                 OperatorException.check("", () -> new StakingOperation.Join(member.name(), proof.key(), proof.proof()));
         return printPending(node, operator, account, join, "the validator is active");
     }
 
-    private static MemberLine memberOf(AccountClient operator) throws InterruptedException {
+    private static MemberLine memberOf(SigningClient operator) throws InterruptedException {
         return new GovernanceClient(operator.client())
                 .findMember(operator.account().publicKey())
                 .map(MemberDetails::member)
@@ -151,9 +151,9 @@ public final class ValidatorCommand {
             name = "unjail",
             header = "Request to rejoin after being jailed for an invalid proposal.",
             footer = {"", "Example:", "  quorate validator unjail --base-path /var/lib/quorate"})
-    int unjail(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
+    int unjail(@Mixin ClientOptions node, @Mixin OperatorKeyOptions keys, @Mixin SchemeOption scheme)
             throws InterruptedException {
-        AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
+        SigningClient operator = new SigningClient(node.client(), keys.operator(terminal, scheme.scheme()));
         return printPending(
                 node,
                 account,
@@ -164,11 +164,11 @@ public final class ValidatorCommand {
 
     /** Submits a request that takes effect at the end of an epoch, and says which. */
     private int printPending(
-            ClientOptions node, AccountClient account, PublicKey stakeAccount, Operation request, String what)
+            ClientOptions node, SigningClient operator, PublicKey stakeAccount, Operation request, String what)
             throws InterruptedException {
-        AccountClient.Submitted done = account.submit(request);
+        SigningClient.Submitted done = operator.submit(request);
         ObjectNode answer = Json.of(done);
-        Validators set = account.client().call("consensus.validators", Validators.class);
+        Validators set = operator.client().call("consensus.validators", Validators.class);
         Optional<PublicKey> key = Optional.of(stakeAccount);
         // If the epoch has ended in the meantime, the change has begun.
         Optional<Epoch> epoch = Stream.concat(

@@ -114,7 +114,7 @@ class ForensicsCommandTest {
         List<Signature> signatures = new ArrayList<>();
         for (ValidatorIndex index : set.indexes()) {
             for (DevelopmentKeys keys : by) {
-                Signer signer = keys.validator().signer();
+                Signer signer = keys.consensus().signer();
                 if (signer.publicKey().equals(set.get(index).key())) {
                     bits.set(index.number());
                     signatures.add(signer.sign(SigningBytes.of(GENESIS.chain(), subject)));
@@ -182,11 +182,11 @@ class ForensicsCommandTest {
     @Test
     void whomTheChainPunishedIsNamedWithTheProof() {
         ValidatorIndex bob = GENESIS.validators()
-                .indexOf(DevelopmentKeys.BOB.validator().publicKey())
+                .indexOf(DevelopmentKeys.BOB.consensus().publicKey())
                 .orElseThrow();
         Evidence evidence =
                 Evidence.of(vote(finalize(1), bob), vote(finalize(2), bob)).orElseThrow();
-        Signer sender = DevelopmentKeys.ALICE.account().signer();
+        Signer sender = DevelopmentKeys.ALICE.operator().signer();
         Transaction.Draft draft = new Transaction.Draft(
                 GENESIS.chain(),
                 sender.publicKey(),
@@ -198,8 +198,8 @@ class ForensicsCommandTest {
         SlashRecords.add(
                 state,
                 new Slash(
-                        DevelopmentKeys.BOB.account().publicKey(),
-                        DevelopmentKeys.BOB.validator().publicKey(),
+                        DevelopmentKeys.BOB.operator().publicKey(),
+                        DevelopmentKeys.BOB.consensus().publicKey(),
                         Slash.Reason.EQUIVOCATION,
                         ROUND,
                         new VotingPower(5),
@@ -229,7 +229,7 @@ class ForensicsCommandTest {
     }
 
     private static Vote vote(Subject subject, ValidatorIndex bob) {
-        Signer signer = DevelopmentKeys.BOB.validator().signer();
+        Signer signer = DevelopmentKeys.BOB.consensus().signer();
         return new Vote(subject, bob, signer.sign(SigningBytes.of(GENESIS.chain(), subject)));
     }
 

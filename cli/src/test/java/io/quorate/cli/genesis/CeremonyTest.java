@@ -61,12 +61,12 @@ class CeremonyTest {
     void theOwnerKeyIsNotAmongTheNodesKeys() {
         Keystore keystore = Keystore.open(directory.resolve("a/keystore"));
 
-        assertThat(keystore.list()).containsExactly("account", "node", "validator");
+        assertThat(keystore.list()).containsExactly("consensus", "node", "operator");
         assertThat(MemberFiles.keys(file("a"), Role.OPERATOR))
-                .containsExactly(keystore.describe("account").orElseThrow().publicKey());
+                .containsExactly(keystore.describe("operator").orElseThrow().publicKey());
         assertThat(fail(memberNew("c", "inside").replace("inside-owner", "inside/keystore")))
                 .contains("inside the base path");
-        assertThat(fail(memberNew("c", "reuse").replace("reuse-owner/owner", "a/keystore/account")))
+        assertThat(fail(memberNew("c", "reuse").replace("reuse-owner/owner", "a/keystore/operator")))
                 .contains("each role needs a key of its own");
     }
 

@@ -75,14 +75,14 @@ class TestnetTest {
             assertThat(config.genesis().chain()).isEqualTo(genesis.chain());
             assertThat(config.identity().validator()).isTrue();
             assertThat(config.identity().name()).isEqualTo(member.name());
-            assertThat(keys.validator().active().orElseThrow()).isEqualTo(member.consensusKey());
+            assertThat(keys.consensus().active().orElseThrow()).isEqualTo(member.consensusKey());
             MemberFile file = MemberFileOption.read(net().resolve("members/" + member.name() + ".json"));
             assertThat(MemberFiles.of(member)).contains(file);
             assertThat(MemberFiles.keys(file, Role.OPERATOR))
-                    .containsExactly(keys.account().publicKey());
+                    .containsExactly(keys.operator().publicKey());
             assertThat(MemberFiles.keys(file, Role.NODE))
                     .containsExactly(keys.node().publicKey());
-            assertThat(keys.keystore().list()).containsExactly("account", "node", "validator");
+            assertThat(keys.keystore().list()).containsExactly("consensus", "node", "operator");
             Path owner = net().resolve("owners").resolve(member.name());
             assertThat(config.identity().owners())
                     .containsExactly(member.accountKey())

@@ -156,9 +156,9 @@ public final class AttackCommand implements Callable<Integer> {
                 member,
                 load(owners, ownerKey.getFileName().toString().replaceFirst("\\.json$", ""))
                         .orElseThrow(() -> missing(ownerKey, "owner")),
-                load(keystore, KeyPurpose.ACCOUNT.id()).orElseThrow(() -> missing(keystore, "operator")),
+                load(keystore, KeyPurpose.OPERATOR.id()).orElseThrow(() -> missing(keystore, "operator")),
                 // A member without a consensus key forges votes with any key.
-                load(keystore, KeyPurpose.VALIDATOR.id()).orElseGet(() -> derive(node, KeyPurpose.VALIDATOR, 0)),
+                load(keystore, KeyPurpose.CONSENSUS.id()).orElseGet(() -> derive(node, KeyPurpose.CONSENSUS, 0)),
                 Stream.concat(
                                 Stream.of(node),
                                 IntStream.range(0, nodeKeys).mapToObj(number -> derive(node, KeyPurpose.NODE, number)))

@@ -35,7 +35,7 @@ final class Link implements AutoCloseable {
     private static final Set<ConnectionRefusal.Cause> NO_SLOT = Set.of(
             ConnectionRefusal.Cause.DUPLICATE,
             ConnectionRefusal.Cause.NODE_KEY_IN_USE,
-            ConnectionRefusal.Cause.VALIDATOR_KEY_IN_USE);
+            ConnectionRefusal.Cause.CONSENSUS_KEY_IN_USE);
 
     private final Channel channel;
     private final CompletableFuture<Boolean> verdict = new CompletableFuture<>();

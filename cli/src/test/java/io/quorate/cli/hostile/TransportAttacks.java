@@ -122,7 +122,7 @@ record TransportAttacks(Attacker attacker) {
     /** Records of node keys that nobody has seen before. A validator vouches for each, which doubles the checks. */
     private List<PeerRecord> recordsOfNewKeys(Identity sender, int count) {
         Optional<Signer> validator =
-                sender.validatorKey().map(key -> attacker.keys().consensus().signer());
+                sender.consensusKey().map(key -> attacker.keys().consensus().signer());
         return Stream.generate(() -> NodeKey.of(attacker.nextHash().toBytes()))
                 .limit(count)
                 .map(key -> record(new Identity(key, sender.chain(), sender.scheme(), validator)))

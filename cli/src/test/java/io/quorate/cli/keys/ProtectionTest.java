@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProtectionTest {
     private static final ChainId CHAIN = Chains.load("local").chain();
     private static final KeyEntry KEY =
-            KeyEntry.generate(KeyPurpose.VALIDATOR, SignatureSchemes.ed25519(), new SecureRandom());
+            KeyEntry.generate(KeyPurpose.CONSENSUS, SignatureSchemes.ed25519(), new SecureRandom());
     private static final BlockId BLOCK = new BlockId(Sha256.hash(new byte[] {1}));
 
     @TempDir
@@ -74,7 +74,7 @@ class ProtectionTest {
     }
 
     private static void storeKey(Path base, KeyEntry key) {
-        Keystore.open(NodeKeys.directory(base)).store("validator", key, Optional.empty());
+        Keystore.open(NodeKeys.directory(base)).store("consensus", key, Optional.empty());
     }
 
     private static List<Entry> journal(Path base, Entry... more) {
@@ -183,8 +183,8 @@ class ProtectionTest {
         for (Path base : List.of(from, to)) {
             Keystore.open(NodeKeys.directory(base))
                     .store(
-                            "validator",
-                            KeyEntry.generate(KeyPurpose.VALIDATOR, SignatureSchemes.ed25519(), new SecureRandom()),
+                            "consensus",
+                            KeyEntry.generate(KeyPurpose.CONSENSUS, SignatureSchemes.ed25519(), new SecureRandom()),
                             Optional.empty());
         }
         assertThat(run("export", from, "local", "--out").status()).isZero();
@@ -194,7 +194,7 @@ class ProtectionTest {
         assertThat(otherChain.err()).contains("history.json belongs to chain " + CHAIN + ", not ");
         CommandResult otherKey = run("import", to, "local", "--in");
         assertThat(otherKey.status()).isEqualTo(1);
-        assertThat(otherKey.err()).contains("history.json belongs to validator key ");
+        assertThat(otherKey.err()).contains("history.json belongs to consensus key ");
         assertThat(FileSigningJournal.isIn(to)).isFalse();
     }
 

@@ -77,7 +77,7 @@ class GovernanceCommandsTest {
 
     @Test
     void aKeyIsAddedWithAProofFromItsHostAndRevokedByAnOfflineOwner() {
-        String key = provenKey("leaked", "account", "--role operator --member b --owner " + ownerOf("b"));
+        String key = provenKey("leaked", "operator", "--role operator --member b --owner " + ownerOf("b"));
         assertThat(net.error("member add-key DIR/leaked-proof.json +a @a")).contains("the proof is for member b");
         net.output("member add-key DIR/leaked-proof.json +b @a");
         assertThat(net.output("member show b @a")).contains("operator   " + key);
@@ -100,7 +100,7 @@ class GovernanceCommandsTest {
 
     @Test
     void anOperatorKeyCannotSignForTheOwner() {
-        assertThat(net.error("member leave --owner-key DIR/a/keystore/account.json @a"))
+        assertThat(net.error("member leave --owner-key DIR/a/keystore/operator.json @a"))
                 .contains("is not the owner key of member a");
     }
 
@@ -186,7 +186,7 @@ class GovernanceCommandsTest {
         assertThat(net.output("proposal approve +b @a " + expel)).contains("missing:  c, d");
         net.output("proposal approve +d @a " + expel);
 
-        assertThat(net.error("kv put c/colour red --key DIR/c/keystore/account.json @a"))
+        assertThat(net.error("kv put c/colour red --key DIR/c/keystore/operator.json @a"))
                 .contains("expelled");
         net.awaitOutput("validator status @d", "^epoch \\d+, power 300,");
         assertThat(net.output("member list @d")).containsPattern("(?m)^c +expelled ");
@@ -195,7 +195,7 @@ class GovernanceCommandsTest {
         // The node's key is an operator key, and the stake is under the owner's.
         String rotated = field("key rotate @d", "/publicKey");
         net.awaitOutput("member show d @a", "^consensus +" + rotated + "$");
-        String replaced = provenKey("d-votes", "validator", "--role consensus --member d --owner " + ownerOf("d"));
+        String replaced = provenKey("d-votes", "consensus", "--role consensus --member d --owner " + ownerOf("d"));
         net.output("member replace-consensus-key DIR/d-votes-proof.json +d @a");
         net.awaitOutput("status @d", "a validator without its key");
         assertThat(net.output("member show d @d")).contains(replaced);

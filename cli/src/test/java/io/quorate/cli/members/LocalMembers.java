@@ -77,7 +77,7 @@ final class LocalMembers implements AutoCloseable {
         InstanceKeys keys = new InstanceKeys(
                 Keystore.open(directory.resolve("instances-" + name)),
                 Optional.empty(),
-                node.keys().account().signer(),
+                node.keys().operator().signer(),
                 SignatureSchemes.ed25519(),
                 10);
         servers.put(

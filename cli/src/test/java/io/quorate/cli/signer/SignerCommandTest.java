@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands at a signer's host, with keys in its keystore. */
 class SignerCommandTest {
     private static final ChainId CHAIN = Chains.load("local4").chain();
-    private static final PublicKey ACCOUNT = DevelopmentKeys.DAVE.account().publicKey();
+    private static final PublicKey ACCOUNT = DevelopmentKeys.DAVE.operator().publicKey();
 
     @TempDir
     Path directory;

@@ -23,8 +23,8 @@ class TopCommandTest {
               {"index": 2, "name": "charlie", "publicKey": "cc", "power": 1}]}""";
     private static final String PEERS = """
             {"peers": [
-              {"id": "1", "validatorKey": "bb", "direction": "inbound", "finalizedHeight": 9, "bytesIn": 999, "bytesOut": 1500},
-              {"id": "3", "validatorKey": "cc", "direction": "outbound", "silentMillis": 15000, "finalizedHeight": 8, "bytesIn": 1, "bytesOut": 1},
+              {"id": "1", "consensusKey": "bb", "direction": "inbound", "finalizedHeight": 9, "bytesIn": 999, "bytesOut": 1500},
+              {"id": "3", "consensusKey": "cc", "direction": "outbound", "silentMillis": 15000, "finalizedHeight": 8, "bytesIn": 1, "bytesOut": 1},
               {"id": "2", "direction": "outbound", "finalizedHeight": 3, "bytesIn": 1, "bytesOut": 1}]}""";
 
     private static JsonNode parse(String json) throws IOException {

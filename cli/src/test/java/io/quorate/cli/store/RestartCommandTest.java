@@ -175,7 +175,7 @@ class RestartCommandTest {
     @Test
     void aMemberFileUnderAnOldNameReplacesTheOwnerKeyAndKeepsTheAccount() throws Exception {
         writeMemberFile("alice", DevelopmentKeys.FERDIE);
-        PublicKey first = DevelopmentKeys.ALICE.account().publicKey();
+        PublicKey first = DevelopmentKeys.ALICE.operator().publicKey();
         PublicKey owner = DevelopmentKeys.FERDIE.key(KeyPurpose.OWNER).publicKey();
         String source = " --old-chain @old.json --in @last";
 
@@ -189,7 +189,7 @@ class RestartCommandTest {
 
             assertThat(members.ofAccount(first).orElseThrow().getOwner()).isEqualTo(Members.bytes(owner));
             assertThat(members.sender(first)).isInstanceOf(Sender.Revoked.class);
-            assertThat(members.sender(DevelopmentKeys.FERDIE.account().publicKey())
+            assertThat(members.sender(DevelopmentKeys.FERDIE.operator().publicKey())
                             .has(Role.OPERATOR))
                     .isTrue();
         }
@@ -223,7 +223,7 @@ class RestartCommandTest {
                     .getSetParametersBuilder();
             change.getParametersBuilder().setBlockIntervalMillis(70);
             change.addSettingsBuilder().setModule("kv").setSettings(settings);
-            Signer alice = DevelopmentKeys.ALICE.account().signer();
+            Signer alice = DevelopmentKeys.ALICE.operator().signer();
             ChainId chain = node.genesis().chain();
             Transaction request = new TransactionBuilder(chain, expiry)
                     .add(OwnerRequests.operation(OwnerRequests.sign(
@@ -253,7 +253,7 @@ class RestartCommandTest {
     private static void writeMemberFile(String name, DevelopmentKeys keys) throws IOException {
         Files.write(
                 directory.resolve(name + ".json"),
-                MemberFileFormat.write(new NodeKeySet(keys.account(), keys.node(), Optional.of(keys.validator()))
+                MemberFileFormat.write(new NodeKeySet(keys.operator(), keys.node(), Optional.of(keys.consensus()))
                         .memberFile(name, keys.key(KeyPurpose.OWNER), List.of())));
     }
 
@@ -278,7 +278,7 @@ class RestartCommandTest {
     private static Transaction transaction(ChainId chain, String key) {
         return new TransactionBuilder(chain, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5)))
                 .add(new KvOperation.PutValue(key, Bytes.ofText("v".repeat(32_000)), Optional.empty()))
-                .sign(DevelopmentKeys.DAVE.account().signer());
+                .sign(DevelopmentKeys.DAVE.operator().signer());
     }
 
     /** Runs a command line, in which an at sign begins the name of a file. */

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 class RefusalTextTest {
     @Test
     void aJoinWithoutStakeIsToldAboutProposals() {
-        PublicKey key = DevelopmentKeys.EVE.validator().publicKey();
+        PublicKey key = DevelopmentKeys.EVE.consensus().publicKey();
         List<Operation> join = List.of(new StakingOperation.Join("eve", key, Signature.of(new byte[64])));
 
-        assertThat(AccountClient.advice("NOT_A_VALIDATOR", join)).contains("quorate proposal list");
-        assertThat(AccountClient.advice("ALREADY_A_VALIDATOR", join)).isEmpty();
-        assertThat(AccountClient.advice("NOT_A_VALIDATOR", List.of(new StakingOperation.Leave())))
+        assertThat(SigningClient.advice("NOT_A_VALIDATOR", join)).contains("quorate proposal list");
+        assertThat(SigningClient.advice("ALREADY_A_VALIDATOR", join)).isEmpty();
+        assertThat(SigningClient.advice("NOT_A_VALIDATOR", List.of(new StakingOperation.Leave())))
                 .isEmpty();
     }
 }

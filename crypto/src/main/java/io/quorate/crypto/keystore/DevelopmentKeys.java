@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * Publicly known keys for development chains. A node refuses them on any other chain (validators.md, Keys).
  *
  * <p>Each seed is the SHA-256 hash of the text {@code quorate development key: NAME PURPOSE}, such as {@code quorate
- * development key: alice validator}. Longer seeds go on with the hashes of this text followed by {@code  2}, {@code  3}
- * and so on. Node keys are always of Ed25519.
+ * development key: alice node}. For the consensus key, PURPOSE is the word {@code validator}. Longer seeds go on with
+ * the hashes of this text followed by {@code  2}, {@code  3} and so on. Node keys are always of Ed25519.
  */
 public enum DevelopmentKeys {
     ALICE,
@@ -42,22 +42,22 @@ public enum DevelopmentKeys {
         return key(KeyPurpose.NODE);
     }
 
-    /** The validator key on chains that vote with Ed25519. */
-    public KeyEntry validator() {
-        return key(KeyPurpose.VALIDATOR);
+    /** The consensus key on chains that vote with Ed25519. */
+    public KeyEntry consensus() {
+        return key(KeyPurpose.CONSENSUS);
     }
 
-    /** The validator key on chains that vote with this scheme. */
-    public KeyEntry validator(SignatureScheme votes) {
-        return key(KeyPurpose.VALIDATOR, votes);
+    /** The consensus key on chains that vote with this scheme. */
+    public KeyEntry consensus(SignatureScheme votes) {
+        return key(KeyPurpose.CONSENSUS, votes);
     }
 
-    public KeyEntry account() {
+    public KeyEntry operator() {
         return key(KeyPurpose.INSTANCE);
     }
 
-    /** The account key on chains that vote with this scheme. */
-    public KeyEntry account(SignatureScheme votes) {
+    /** The operator key on chains that vote with this scheme. */
+    public KeyEntry operator(SignatureScheme votes) {
         return key(KeyPurpose.INSTANCE, votes.newest());
     }
 
@@ -76,7 +76,8 @@ public enum DevelopmentKeys {
     }
 
     private KeyEntry key(KeyPurpose purpose, SignatureScheme scheme) {
-        String text = "quorate development key: " + id() + " " + purpose.id();
+        String text = "quorate development key: " + id() + " "
+                + (purpose == KeyPurpose.CONSENSUS ? "validator" : purpose.id());
         ByteBuffer seed = ByteBuffer.allocate(scheme.seedLength());
         for (int part = 1; seed.hasRemaining(); part++) {
             byte[] hash = Sha256.hash((part == 1 ? text : text + " " + part).getBytes(StandardCharsets.US_ASCII))
@@ -90,7 +91,7 @@ public enum DevelopmentKeys {
         return Stream.of(values()).filter(keys -> keys.id().equals(name)).findFirst();
     }
 
-    /** Whether a key of an account, or of a validator on a chain that votes with this scheme, is publicly known. */
+    /** Whether a key is one of the publicly known keys of a chain that votes with this scheme. */
     public static boolean isDevelopmentKey(SignatureScheme votes, PublicKey key) {
         return KNOWN.computeIfAbsent(votes.id(), unused -> publicKeys(votes)).contains(key.address());
     }
@@ -99,7 +100,7 @@ public enum DevelopmentKeys {
         return Stream.of(values())
                 .flatMap(keys -> Stream.concat(
                         votes.members().stream()
-                                .flatMap(one -> Stream.of(keys.validator(one), keys.account(one), keys.owner(one))),
+                                .flatMap(one -> Stream.of(keys.consensus(one), keys.operator(one), keys.owner(one))),
                         Arrays.stream(KeyPurpose.values()).map(keys::key)))
                 .map(entry -> entry.publicKey().address())
                 .collect(Collectors.toUnmodifiableSet());

@@ -8,9 +8,9 @@ public enum KeyPurpose {
     /** Identifies the node to its peers. */
     NODE,
     /** Signs a validator's votes. */
-    VALIDATOR,
+    CONSENSUS,
     /** Signs the transactions of a node and its operator, such as the requests of a validator about itself. */
-    ACCOUNT,
+    OPERATOR,
     /** Signs an instance's transactions. */
     INSTANCE,
     /** Signs a member's requests, such as the approval of a proposal. Kept offline: no node needs it. */

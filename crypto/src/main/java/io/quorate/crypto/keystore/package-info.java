@@ -10,7 +10,7 @@
  * <pre>
  *   format       "quorate-key"
  *   version      1
- *   purpose      "node", "validator" or "instance"
+ *   purpose      "node", "consensus", "operator", "instance" or "owner"
  *   scheme       the signature scheme, such as "ed25519"
  *   publicKey    the public key, so that it can be shown without the passphrase
  *   encryption   "scrypt+aes-256-gcm", or "none: for development chains only"

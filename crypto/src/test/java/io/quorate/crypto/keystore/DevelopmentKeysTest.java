@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DevelopmentKeysTest {
     @Test
     void seedsAreHashesOfThePublishedTexts() {
-        assertThat(DevelopmentKeys.ALICE.validator().seed())
+        assertThat(DevelopmentKeys.ALICE.consensus().seed())
                 .isEqualTo(Sha256.hash("quorate development key: alice validator".getBytes(StandardCharsets.US_ASCII))
                         .toBytes());
-        assertThat(DevelopmentKeys.FERDIE.account().seed())
+        assertThat(DevelopmentKeys.FERDIE.operator().seed())
                 .isEqualTo(Sha256.hash("quorate development key: ferdie instance".getBytes(StandardCharsets.US_ASCII))
                         .toBytes());
     }
@@ -31,9 +31,9 @@ class DevelopmentKeysTest {
         // Existing chains and bootnode addresses contain them.
         assertThat(DevelopmentKeys.ALICE.node().publicKey())
                 .isEqualTo(PublicKey.fromHex("a27cd174a1ceaee250ecf7b0b40ec49e54c2135d69d349e5f8a405cea69d8e5b"));
-        assertThat(DevelopmentKeys.ALICE.validator().publicKey())
+        assertThat(DevelopmentKeys.ALICE.consensus().publicKey())
                 .isEqualTo(PublicKey.fromHex("4ea33eb10e1aa6866b69a65bb705899bbc0ecd1afd2a34692183b69511292f9c"));
-        assertThat(DevelopmentKeys.ALICE.account().publicKey())
+        assertThat(DevelopmentKeys.ALICE.operator().publicKey())
                 .isEqualTo(PublicKey.fromHex("f08c81459b7139dc7d00c08312dbe703b6e4a01b6f7c5a8c0365ff782699b3ba"));
     }
 
@@ -41,7 +41,7 @@ class DevelopmentKeysTest {
     void allKeysAreDifferentAndRecognized() {
         Set<PublicKey> keys = new HashSet<>();
         for (DevelopmentKeys person : DevelopmentKeys.values()) {
-            for (KeyEntry key : new KeyEntry[] {person.node(), person.validator(), person.account()}) {
+            for (KeyEntry key : new KeyEntry[] {person.node(), person.consensus(), person.operator()}) {
                 assertThat(keys.add(key.publicKey())).isTrue();
                 assertThat(DevelopmentKeys.isDevelopmentKey(SignatureSchemes.ed25519(), key.publicKey()))
                         .isTrue();
@@ -52,11 +52,11 @@ class DevelopmentKeysTest {
 
     @ParameterizedTest
     @MethodSource("schemes")
-    void validatorKeysExistForEachScheme(String id) {
+    void consensusKeysExistForEachScheme(String id) {
         SignatureScheme scheme = SignatureSchemes.byId(id).orElseThrow();
-        KeyEntry key = DevelopmentKeys.BOB.validator(scheme);
+        KeyEntry key = DevelopmentKeys.BOB.consensus(scheme);
         assertThat(key.scheme()).isSameAs(scheme);
-        assertThat(key.seed()).startsWith(DevelopmentKeys.BOB.validator().seed());
+        assertThat(key.seed()).startsWith(DevelopmentKeys.BOB.consensus().seed());
         assertThat(DevelopmentKeys.isDevelopmentKey(scheme, key.publicKey())).isTrue();
     }
 
@@ -69,7 +69,7 @@ class DevelopmentKeysTest {
         SignatureScheme falcon = SignatureSchemes.byId("falcon-1024-round3").orElseThrow();
         byte[] second = Sha256.hash("quorate development key: bob validator 2".getBytes(StandardCharsets.US_ASCII))
                 .toBytes();
-        assertThat(DevelopmentKeys.BOB.validator(falcon).seed()).endsWith(Arrays.copyOf(second, 16));
+        assertThat(DevelopmentKeys.BOB.consensus(falcon).seed()).endsWith(Arrays.copyOf(second, 16));
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KeystoreTest {
     private static final ScryptCost CHEAP = new ScryptCost(2, 1, 1);
-    private static final KeyEntry KEY = DevelopmentKeys.ALICE.validator();
+    private static final KeyEntry KEY = DevelopmentKeys.ALICE.consensus();
 
     @TempDir
     private Path temporary;
@@ -43,8 +43,8 @@ class KeystoreTest {
 
     @Test
     void anEncryptedKeyIsLoadedWithItsPassphrase() {
-        keystore.store("validator", KEY, passphrase("correct horse"));
-        assertThat(Keystore.open(directory).load("validator", passphrase("correct horse")))
+        keystore.store("consensus", KEY, passphrase("correct horse"));
+        assertThat(Keystore.open(directory).load("consensus", passphrase("correct horse")))
                 .contains(KEY);
     }
 
@@ -53,7 +53,7 @@ class KeystoreTest {
         for (String id : SignatureSchemes.IDS) {
             SignatureScheme scheme = SignatureSchemes.byId(id).orElseThrow();
             KeyEntry made =
-                    keystore.loadOrGenerate(id.replace('+', '_'), KeyPurpose.VALIDATOR, scheme, passphrase("p"));
+                    keystore.loadOrGenerate(id.replace('+', '_'), KeyPurpose.CONSENSUS, scheme, passphrase("p"));
             assertThat(made.scheme()).isSameAs(scheme);
             assertThat(keystore.load(id.replace('+', '_'), passphrase("p"))).contains(made);
             assertThat(keystore.describe(id.replace('+', '_')).orElseThrow().publicKey())
@@ -63,9 +63,9 @@ class KeystoreTest {
 
     @Test
     void aPlainKeyIsLoadedWithoutPassphrase() {
-        keystore.store("validator", KEY, Optional.empty());
-        assertThat(keystore.load("validator", Optional.empty())).contains(KEY);
-        assertThat(content("validator")).contains("none: for development chains only");
+        keystore.store("consensus", KEY, Optional.empty());
+        assertThat(keystore.load("consensus", Optional.empty())).contains(KEY);
+        assertThat(content("consensus")).contains("none: for development chains only");
     }
 
     @Test
@@ -77,51 +77,51 @@ class KeystoreTest {
 
     @Test
     void aPassphraseMayBeAnyText() {
-        keystore.store("validator", KEY, passphrase("größe 🔑 \0"));
-        assertThat(keystore.load("validator", passphrase("größe 🔑 \0"))).contains(KEY);
-        assertRefused("validator", passphrase("größe 🔒 \0"), "wrong passphrase");
+        keystore.store("consensus", KEY, passphrase("größe 🔑 \0"));
+        assertThat(keystore.load("consensus", passphrase("größe 🔑 \0"))).contains(KEY);
+        assertRefused("consensus", passphrase("größe 🔒 \0"), "wrong passphrase");
     }
 
     @Test
     void aMissingKeyIsEmptyAndNoError() {
-        assertThat(keystore.load("validator", Optional.empty())).isEmpty();
-        assertThat(keystore.describe("validator")).isEmpty();
+        assertThat(keystore.load("consensus", Optional.empty())).isEmpty();
+        assertThat(keystore.describe("consensus")).isEmpty();
     }
 
     @Test
     void anEncryptedFileHoldsNoTraceOfTheSeed() {
-        keystore.store("validator", KEY, passphrase("p"));
-        assertThat(content("validator")).doesNotContain(HexFormat.of().formatHex(KEY.seed()));
+        keystore.store("consensus", KEY, passphrase("p"));
+        assertThat(content("consensus")).doesNotContain(HexFormat.of().formatHex(KEY.seed()));
     }
 
     @Test
     void aWrongPassphraseIsRefused() {
-        keystore.store("validator", KEY, passphrase("right"));
+        keystore.store("consensus", KEY, passphrase("right"));
         assertRefused(
-                "validator",
+                "consensus",
                 passphrase("wrong"),
-                "wrong passphrase for the key file " + file("validator") + ", or the file is corrupted");
+                "wrong passphrase for the key file " + file("consensus") + ", or the file is corrupted");
     }
 
     @Test
     void anEncryptedKeyNeedsItsPassphrase() {
-        keystore.store("validator", KEY, passphrase("p"));
-        assertRefused("validator", Optional.empty(), "is encrypted: give its passphrase");
+        keystore.store("consensus", KEY, passphrase("p"));
+        assertRefused("consensus", Optional.empty(), "is encrypted: give its passphrase");
     }
 
     @Test
     void aPlainKeyIsRefusedIfAPassphraseIsGiven() {
-        keystore.store("validator", KEY, Optional.empty());
-        assertRefused("validator", passphrase("p"), "is not encrypted, though a passphrase was given");
+        keystore.store("consensus", KEY, Optional.empty());
+        assertRefused("consensus", passphrase("p"), "is not encrypted, though a passphrase was given");
     }
 
     @Test
     void aStoredKeyIsNeverOverwritten() {
-        keystore.store("validator", KEY, Optional.empty());
-        assertThatThrownBy(() -> keystore.store("validator", DevelopmentKeys.BOB.validator(), Optional.empty()))
+        keystore.store("consensus", KEY, Optional.empty());
+        assertThatThrownBy(() -> keystore.store("consensus", DevelopmentKeys.BOB.consensus(), Optional.empty()))
                 .isInstanceOf(KeystoreException.class)
                 .hasMessageContaining("exists already");
-        assertThat(keystore.load("validator", Optional.empty())).contains(KEY);
+        assertThat(keystore.load("consensus", Optional.empty())).contains(KEY);
     }
 
     @Test
@@ -153,8 +153,8 @@ class KeystoreTest {
 
     @Test
     void onlyTheOwnerCanAccessFilesAndDirectory() throws IOException {
-        keystore.store("validator", KEY, Optional.empty());
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file("validator"))))
+        keystore.store("consensus", KEY, Optional.empty());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file("consensus"))))
                 .isEqualTo("rw-------");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
                 .isEqualTo("rwx------");
@@ -163,46 +163,46 @@ class KeystoreTest {
     @ParameterizedTest
     @ValueSource(strings = {"rw-r-----", "rw--w----", "rw---x---", "rw----r--", "rw-----w-", "rw------x", "rwxrwxrwx"})
     void aFileThatOthersCanAccessIsRefusedWithTheFix(String mode) throws IOException {
-        keystore.store("validator", KEY, Optional.empty());
-        Files.setPosixFilePermissions(file("validator"), PosixFilePermissions.fromString(mode));
+        keystore.store("consensus", KEY, Optional.empty());
+        Files.setPosixFilePermissions(file("consensus"), PosixFilePermissions.fromString(mode));
         assertRefused(
-                "validator",
+                "consensus",
                 Optional.empty(),
-                "it is open to others, who may have read it: run chmod 600 " + file("validator")
+                "it is open to others, who may have read it: run chmod 600 " + file("consensus")
                         + ", or mount it with mode 0400");
-        assertThatThrownBy(() -> keystore.describe("validator")).isInstanceOf(KeystoreException.class);
+        assertThatThrownBy(() -> keystore.describe("consensus")).isInstanceOf(KeystoreException.class);
     }
 
     @Test
     void aReadOnlyFileIsLoaded() throws IOException {
-        keystore.store("validator", KEY, Optional.empty());
-        Files.setPosixFilePermissions(file("validator"), PosixFilePermissions.fromString("r--------"));
-        assertThat(keystore.load("validator", Optional.empty())).contains(KEY);
+        keystore.store("consensus", KEY, Optional.empty());
+        Files.setPosixFilePermissions(file("consensus"), PosixFilePermissions.fromString("r--------"));
+        assertThat(keystore.load("consensus", Optional.empty())).contains(KEY);
     }
 
     @Test
     void noOtherFilesAreLeftInTheDirectory() throws IOException {
-        keystore.store("validator", KEY, Optional.empty());
+        keystore.store("consensus", KEY, Optional.empty());
         try (Stream<Path> files = Files.list(directory)) {
-            assertThat(files).containsExactly(file("validator"));
+            assertThat(files).containsExactly(file("consensus"));
         }
     }
 
     @Test
     void keysAreListedInOrderWithoutOtherFiles() throws IOException {
-        keystore.store("validator", KEY, Optional.empty());
+        keystore.store("consensus", KEY, Optional.empty());
         keystore.store("a.b-c_D9", DevelopmentKeys.BOB.node(), Optional.empty());
         Files.writeString(directory.resolve("notes.txt"), "");
         Files.writeString(directory.resolve("with space.json"), "");
         Files.writeString(directory.resolve(".json"), "");
-        assertThat(keystore.list()).containsExactly("a.b-c_D9", "validator");
+        assertThat(keystore.list()).containsExactly("a.b-c_D9", "consensus");
     }
 
     @Test
     void aKeyIsDescribedWithoutItsPassphrase() {
-        keystore.store("validator", KEY, passphrase("p"));
-        assertThat(keystore.describe("validator"))
-                .contains(new KeyDescription("validator", KeyPurpose.VALIDATOR, "ed25519", KEY.publicKey(), true));
+        keystore.store("consensus", KEY, passphrase("p"));
+        assertThat(keystore.describe("consensus"))
+                .contains(new KeyDescription("consensus", KeyPurpose.CONSENSUS, "ed25519", KEY.publicKey(), true));
     }
 
     @ParameterizedTest
@@ -227,7 +227,7 @@ class KeystoreTest {
     void anUnknownSchemeIsNamedInTheError() throws IOException {
         rewrite("\"ed25519\"", "\"ed25520\"");
         assertRefused(
-                "validator", Optional.empty(), "is for the signature scheme ed25520, which this version does not know");
+                "consensus", Optional.empty(), "is for the signature scheme ed25520, which this version does not know");
     }
 
     @Test
@@ -242,22 +242,22 @@ class KeystoreTest {
     @Test
     void aDirectoryInPlaceOfAKeyFileGivesAOneLineError() throws IOException {
         Files.createDirectory(
-                file("validator"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        assertRefused("validator", Optional.empty(), "cannot read the key file " + file("validator"));
+                file("consensus"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        assertRefused("consensus", Optional.empty(), "cannot read the key file " + file("consensus"));
     }
 
     @Test
     void aFileAboveTheSizeLimitIsRefused() throws IOException {
-        keystore.store("validator", KEY, Optional.empty());
-        Files.write(file("validator"), new byte[KeyFileFormat.MAX_BYTES + 1]);
-        assertRefused("validator", Optional.empty(), "it is longer than ");
+        keystore.store("consensus", KEY, Optional.empty());
+        Files.write(file("consensus"), new byte[KeyFileFormat.MAX_BYTES + 1]);
+        assertRefused("consensus", Optional.empty(), "it is longer than ");
     }
 
     @Test
     void noToStringContainsASecret() {
         String seed = HexFormat.of().formatHex(KEY.seed());
         assertThat(KEY.toString())
-                .isEqualTo("validator key ed25519 " + KEY.publicKey())
+                .isEqualTo("consensus key ed25519 " + KEY.publicKey())
                 .doesNotContain(seed);
         assertThat(new StoredSeed.Plain(seed).toString()).doesNotContain(seed);
         assertThat(passphrase("secret").orElseThrow().toString()).doesNotContain("secret");
@@ -267,7 +267,7 @@ class KeystoreTest {
     void aWipedPassphraseIsRefused() {
         Passphrase passphrase = Passphrase.of("p".toCharArray());
         passphrase.close();
-        assertThatThrownBy(() -> keystore.store("validator", KEY, Optional.of(passphrase)))
+        assertThatThrownBy(() -> keystore.store("consensus", KEY, Optional.of(passphrase)))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(keystore.list()).isEmpty();
     }
@@ -297,10 +297,10 @@ class KeystoreTest {
     }
 
     private void rewrite(String old, String replacement) throws IOException {
-        keystore.store("validator", KEY, Optional.empty());
-        String before = content("validator");
+        keystore.store("consensus", KEY, Optional.empty());
+        String before = content("consensus");
         assertThat(before).contains(old);
-        Files.writeString(file("validator"), before.replace(old, replacement));
+        Files.writeString(file("consensus"), before.replace(old, replacement));
     }
 
     private void assertRefused(String name, Optional<Passphrase> passphrase, String message) {
@@ -328,11 +328,11 @@ class KeystoreTest {
 
     @Test
     void whatEditorsAddToAPassphraseDoesNotCount() {
-        keystore.store("validator", KEY, passphrase("abc\n"));
+        keystore.store("consensus", KEY, passphrase("abc\n"));
 
-        assertThat(keystore.load("validator", passphrase("abc"))).contains(KEY);
-        assertThat(keystore.load("validator", passphrase("\uFEFFabc\r\n"))).contains(KEY);
-        assertThatThrownBy(() -> keystore.load("validator", passphrase("abc ")))
+        assertThat(keystore.load("consensus", passphrase("abc"))).contains(KEY);
+        assertThat(keystore.load("consensus", passphrase("\uFEFFabc\r\n"))).contains(KEY);
+        assertThatThrownBy(() -> keystore.load("consensus", passphrase("abc ")))
                 .hasMessageContaining("wrong passphrase");
     }
 

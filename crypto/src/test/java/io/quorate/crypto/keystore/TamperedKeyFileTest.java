@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TamperedKeyFileTest {
     private static final long SEED = 7;
     private static final ScryptCost CHEAP = new ScryptCost(2, 1, 1);
-    private static final KeyEntry KEY = DevelopmentKeys.CHARLIE.validator();
+    private static final KeyEntry KEY = DevelopmentKeys.CHARLIE.consensus();
 
     @TempDir
     private Path directory;
@@ -126,9 +126,9 @@ class TamperedKeyFileTest {
                 "\"version\" : 1 | \"version\" : \"1\"",
                 "\"version\" : 1 | \"version\" : 1.0",
                 "quorate-key  | quorate-kez",
-                "\"validator\" | \"VALIDATOR\"",
-                "\"validator\" | null",
-                "\"validator\" | {}",
+                "\"consensus\" | \"CONSENSUS\"",
+                "\"consensus\" | null",
+                "\"consensus\" | {}",
                 "none: for    | None: for",
                 "\"seed\" : \" | \"seed\" : \"00",
                 "}            | } {}",

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** The files that move with a key: its signing history, its proofs of possession, and the key file itself. */
 public final class KeyFilesTarget implements FuzzTarget {
     private static final ChainId CHAIN = new ChainId(Sha256.hash(new byte[0]));
-    private static final KeyEntry KEY = DevelopmentKeys.ALICE.validator();
+    private static final KeyEntry KEY = DevelopmentKeys.ALICE.consensus();
 
     private final Keystore keystore;
     private final Path file;

@@ -68,7 +68,7 @@ import java.util.stream.Stream;
  */
 final class ExecutionTarget implements FuzzTarget {
     private static final SignatureScheme SCHEME = SignatureSchemes.ed25519();
-    private static final Signer OWNER = DevelopmentKeys.ALICE.account().signer();
+    private static final Signer OWNER = DevelopmentKeys.ALICE.operator().signer();
     private static final PublicKey SENDER =
             FuzzMembers.operator(DevelopmentKeys.ALICE).publicKey();
 
@@ -128,7 +128,7 @@ final class ExecutionTarget implements FuzzTarget {
         seeds.add(chain.accusation(Evidence.of(voteOfBob(Subject.nullify(finalize.round())), voteOfBob(finalize))
                 .orElseThrow()));
         seeds.add(KeyPossession.registerInstance(
-                        "alice/ci", DevelopmentKeys.EVE.account().signer(), OWNER.publicKey(), List.of())
+                        "alice/ci", DevelopmentKeys.EVE.operator().signer(), OWNER.publicKey(), List.of())
                 .encode());
         for (String action : ownerActions()) {
             seeds.add(OwnerRequests.of(
@@ -139,7 +139,7 @@ final class ExecutionTarget implements FuzzTarget {
     }
 
     private Vote voteOfBob(Subject subject) {
-        Signer bob = DevelopmentKeys.BOB.validator().signer();
+        Signer bob = DevelopmentKeys.BOB.consensus().signer();
         return new Vote(
                 subject,
                 genesis.validators().indexOf(bob.publicKey()).orElseThrow(),
@@ -174,7 +174,7 @@ final class ExecutionTarget implements FuzzTarget {
     }
 
     private static String newKey(String member, Role role) {
-        Signer key = DevelopmentKeys.EVE.account().signer();
+        Signer key = DevelopmentKeys.EVE.operator().signer();
         return TextFormat.printer()
                 .printToString(OwnerRequests.newKey(key, member, (role == Role.OWNER ? key : OWNER).publicKey(), role));
     }

@@ -25,17 +25,17 @@ final class FuzzMembers {
 
     static Signer operator(DevelopmentKeys keys) {
         return SignatureSchemes.ed25519()
-                .signer(Sha256.hash(keys.account().seed()).toBytes());
+                .signer(Sha256.hash(keys.operator().seed()).toBytes());
     }
 
     static MemberFile file(DevelopmentKeys keys) {
         return MemberFiles.create(
                 keys.id(),
                 List.of(
-                        Map.entry(Role.OWNER, keys.account().signer()),
+                        Map.entry(Role.OWNER, keys.operator().signer()),
                         Map.entry(Role.OPERATOR, operator(keys)),
                         Map.entry(Role.NODE, keys.node().signer()),
-                        Map.entry(Role.CONSENSUS, keys.validator().signer())),
+                        Map.entry(Role.CONSENSUS, keys.consensus().signer())),
                 List.of());
     }
 

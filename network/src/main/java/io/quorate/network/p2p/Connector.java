@@ -204,7 +204,7 @@ final class Connector implements AutoCloseable {
         List<PeerConnection> peers = new ArrayList<>(environment.peerTable().connections());
         Collections.shuffle(peers, random);
         Set<PublicKey> connected =
-                peers.stream().flatMap(peer -> peer.validatorKey().stream()).collect(Collectors.toSet());
+                peers.stream().flatMap(peer -> peer.consensusKey().stream()).collect(Collectors.toSet());
         List<PeersMessage> lookups = environment.peerExchange().lookups(connected);
         int asked = Math.min(lookups.size(), peers.size());
         for (int i = 0; i < asked; i++) {
@@ -218,7 +218,7 @@ final class Connector implements AutoCloseable {
         control.schedule(() -> findValidators(next, known), next, TimeUnit.MILLISECONDS);
     }
 
-    /** Dials the peers again. Each new connection replaces one that shows the old validator key. */
+    /** Dials the peers again. Each new connection replaces one that shows the old consensus key. */
     void reintroduce() {
         environment.peerExchange().renewOwn();
         dialer.wake();
@@ -236,7 +236,7 @@ final class Connector implements AutoCloseable {
                 continue;
             }
             control.schedule(
-                    () -> peer.disconnect("reconnecting to announce the new validator key"),
+                    () -> peer.disconnect("reconnecting to announce the new consensus key"),
                     delay,
                     TimeUnit.MILLISECONDS);
             delay += RENEWAL_DELAY_MS;

@@ -73,7 +73,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private final String address;
     private final boolean inbound;
     private final Hello hello;
-    /** The validator key that this node proved in its own hello. */
+    /** The consensus key that this node proved in its own hello. */
     private final Optional<PublicKey> provenKey;
 
     private final Origin origin;
@@ -189,14 +189,14 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    /** Whether this node has rotated its validator key since the connection began. */
+    /** Whether this node has rotated its consensus key since the connection began. */
     boolean provesOldKey() {
-        return !provenKey.equals(environment.identity().validatorKey());
+        return !provenKey.equals(environment.identity().consensusKey());
     }
 
-    /** Whether a new connection with this hello shows a new validator key of either side. */
+    /** Whether a new connection with this hello shows a new consensus key of either side. */
     boolean isRenewedBy(Hello newer) {
-        return provesOldKey() || !validatorKey().equals(newer.validator().map(Hello.ValidatorProof::key));
+        return provesOldKey() || !consensusKey().equals(newer.validator().map(Hello.ValidatorProof::key));
     }
 
     PeerId id() {
@@ -225,7 +225,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         return origin;
     }
 
-    Optional<PublicKey> validatorKey() {
+    Optional<PublicKey> consensusKey() {
         return hello.validator().map(Hello.ValidatorProof::key);
     }
 
@@ -252,7 +252,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 environment.peerTable().isReserved(id),
                 hello.software(),
                 hello.name(),
-                validatorKey(),
+                consensusKey(),
                 silence(),
                 bytesIn.get(),
                 bytesOut.get(),

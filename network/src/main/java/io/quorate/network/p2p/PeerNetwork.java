@@ -47,7 +47,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         /** A peer is disconnected. */
         void disconnected(PeerId peer, PeerInfo info);
 
-        /** Takes the place of {@link #disconnected} if a connection with a new validator key follows at once. */
+        /** Takes the place of {@link #disconnected} if a connection with a new consensus key follows at once. */
         default void renewing(PeerId peer, PeerInfo info) {
             disconnected(peer, info);
         }
@@ -269,7 +269,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     /**
-     * Announces this node's new validator key. A connection proves only the key of its handshake, so each is replaced.
+     * Announces this node's new consensus key. A connection proves only the key of its handshake, so each is replaced.
      * The old connection carries messages until the new one is open, if this node can dial the peer.
      */
     public void reintroduce() {

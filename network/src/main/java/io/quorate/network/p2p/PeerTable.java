@@ -174,7 +174,7 @@ final class PeerTable {
 
     /** The key that a connected peer proved, if it is that of a current validator. */
     Optional<PublicKey> validator(PeerId peer) {
-        return find(peer).flatMap(PeerConnection::validatorKey).filter(validators::contains);
+        return find(peer).flatMap(PeerConnection::consensusKey).filter(validators::contains);
     }
 
     /** Number of connections in one direction that use a slot. */
@@ -225,7 +225,7 @@ final class PeerTable {
             return Optional.of(ConnectionRefusal.of(ConnectionRefusal.Cause.RESERVED_ONLY));
         }
         if (!isNamed(peer) && othersWithKey(peer, hello) >= MAX_NODES_PER_VALIDATOR) {
-            return Optional.of(ConnectionRefusal.of(ConnectionRefusal.Cause.VALIDATOR_KEY_IN_USE));
+            return Optional.of(ConnectionRefusal.of(ConnectionRefusal.Cause.CONSENSUS_KEY_IN_USE));
         }
         if (!needsSlot(peer, inbound, hello)) {
             return Optional.empty();
@@ -334,7 +334,7 @@ final class PeerTable {
 
     /**
      * Whether a new connection replaces the existing one to the same peer. Both sides decide by the same facts, so they
-     * keep the same connection: that of a restarted peer, or with a new validator key; else the one dialled by the
+     * keep the same connection: that of a restarted peer, or with a new consensus key; else the one dialled by the
      * smaller peer id; of two dialled by the same side, the newer.
      */
     private boolean isPreferred(PeerId peer, boolean inbound, Hello hello, PeerConnection existing) {
@@ -350,7 +350,7 @@ final class PeerTable {
     }
 
     /**
-     * Whether the peer uses none of the limited slots. Of several peers with the same validator key only the first has
+     * Whether the peer uses none of the limited slots. Of several peers with the same consensus key only the first has
      * the validator's slot. The chain bounds the number of members' nodes, so each may dial in.
      */
     private boolean hasOwnSlot(PeerId peer, boolean inbound, Hello hello, AdmissionDecision decision) {
@@ -359,14 +359,14 @@ final class PeerTable {
         return isNamed(peer) || (inbound && ofMember) || (isTrusted(peer, hello) && othersWithKey(peer, hello) == 0);
     }
 
-    /** Number of other connected peers that proved the validator key of this hello. */
+    /** Number of other connected peers that proved the consensus key of this hello. */
     private long othersWithKey(PeerId peer, Hello hello) {
         Optional<PublicKey> key = hello.validator().map(Hello.ValidatorProof::key);
         return key.isEmpty()
                 ? 0
                 : open.values().stream()
                         .filter(other ->
-                                !other.id().equals(peer) && other.validatorKey().equals(key))
+                                !other.id().equals(peer) && other.consensusKey().equals(key))
                         .count();
     }
 }

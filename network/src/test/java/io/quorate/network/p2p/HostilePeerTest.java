@@ -271,7 +271,7 @@ class HostilePeerTest {
     }
 
     @Test
-    void aThirdNodeWithOneValidatorKeyIsRefused() throws IOException {
+    void aThirdNodeWithOneConsensusKeyIsRefused() throws IOException {
         Signer validator = SignatureSchemes.ed25519().signer(new byte[32]);
         try (TestPeer alice = TestPeer.start(1);
                 TestPeer first = TestPeer.start(
@@ -287,7 +287,7 @@ class HostilePeerTest {
                     TestPeer.identity(4, validator), TestPeer.config(0).withBootnodes(List.of(alice.address())))) {
                 third.await(
                         Event.Refused.class,
-                        refused -> refused.reason().contains("too many nodes with this validator key"));
+                        refused -> refused.reason().contains("too many nodes with this consensus key"));
                 assertThat(alice.network().peers()).hasSize(2);
             }
         }

@@ -269,7 +269,7 @@ public record NodeConfig(
         // The chain "dev" has one validator, alice: unless told otherwise, a node on that chain is alice and votes.
         if (settings.get(Setting.CHAIN).equals("dev")) {
             boolean byDefault = !settings.isGiven(Setting.VALIDATOR);
-            if (keys.isEmpty() && (byDefault || (validator && !hasValidatorKey(settings, standardPath)))) {
+            if (keys.isEmpty() && (byDefault || (validator && !hasConsensusKey(settings, standardPath)))) {
                 keys = Optional.of(DevelopmentKeys.ALICE);
             }
             validator |= byDefault && keys.equals(Optional.of(DevelopmentKeys.ALICE));
@@ -331,10 +331,10 @@ public record NodeConfig(
     }
 
     /** An operator who joined with a key of their own must not vote as alice. */
-    private static boolean hasValidatorKey(Settings settings, Supplier<Path> standardPath) {
+    private static boolean hasConsensusKey(Settings settings, Supplier<Path> standardPath) {
         Path basePath = settings.find(Setting.BASE_PATH).orElseGet(standardPath);
         return !settings.get(Setting.TMP)
-                && Files.exists(NodeKeys.directory(basePath).resolve(KeyPurpose.VALIDATOR.id() + ".json"));
+                && Files.exists(NodeKeys.directory(basePath).resolve(KeyPurpose.CONSENSUS.id() + ".json"));
     }
 
     private static InetSocketAddress listen(boolean external, int port) {

@@ -19,15 +19,15 @@ import org.slf4j.LoggerFactory;
  * The keys that a running node uses.
  *
  * @param node identifies the node to its peers, and signs its evidence and other transactions that call no module
- * @param validator sign votes; none if the node does not vote
- * @param account signs the node's own calls that belong to no instance
+ * @param consensus sign votes; none if the node does not vote
+ * @param operator signs the node's own calls that belong to no instance
  * @param keystore where these keys and the keys of instances are stored
  * @param passphrase of the keystore; may be empty only on a development chain
  */
 public record NodeKeys(
         KeyEntry node,
-        ValidatorKeyring validator,
-        KeyEntry account,
+        ConsensusKeyring consensus,
+        KeyEntry operator,
         Keystore keystore,
         Optional<Passphrase> passphrase) {
 
@@ -37,10 +37,10 @@ public record NodeKeys(
     }
 
     /**
-     * Reads the keys from the keystore, or uses the development keys. Generates the node key and the account key if
+     * Reads the keys from the keystore, or uses the development keys. Generates the node key and the operator key if
      * they are missing.
      *
-     * @throws OperatorException if the validator key is missing, or a key does not fit the chain
+     * @throws OperatorException if the consensus key is missing, or a key does not fit the chain
      * @throws io.quorate.crypto.keystore.KeystoreException if one can't be read
      */
     public static NodeKeys load(NodeConfig config, Map<String, String> environment) {
@@ -57,50 +57,50 @@ public record NodeKeys(
         if (config.identity().development().isPresent()) {
             var keys = config.identity().development().get();
             Optional<KeyEntry> validator =
-                    config.identity().validator() ? Optional.of(keys.validator(votes)) : Optional.empty();
+                    config.identity().validator() ? Optional.of(keys.consensus(votes)) : Optional.empty();
             return new NodeKeys(
-                    keys.node(), ValidatorKeyring.fixed(validator), keys.account(votes), open(basePath), passphrase);
+                    keys.node(), ConsensusKeyring.fixed(validator), keys.operator(votes), open(basePath), passphrase);
         }
         Optional<KeyEntry> storedNode = load(keystore, KeyPurpose.NODE, passphrase);
-        ValidatorKeyring validator = ValidatorKeyring.fixed(Optional.empty());
+        ConsensusKeyring consensus = ConsensusKeyring.fixed(Optional.empty());
         // With a signer, a local key is needed only until the validator has rotated away from it.
         if (config.identity().validator()
                 && (config.voting().signer().isEmpty()
-                        || keystore.describe(KeyPurpose.VALIDATOR.id()).isPresent())) {
-            KeyEntry key = load(keystore, KeyPurpose.VALIDATOR, passphrase)
-                    .orElseThrow(() -> OperatorException.failure("there is no validator key in " + directory(basePath)
-                            + ": create one with quorate key generate --purpose validator"
+                        || keystore.describe(KeyPurpose.CONSENSUS.id()).isPresent())) {
+            KeyEntry key = load(keystore, KeyPurpose.CONSENSUS, passphrase)
+                    .orElseThrow(() -> OperatorException.failure("there is no consensus key in " + directory(basePath)
+                            + ": create one with quorate key generate --purpose consensus"
                             + schemeOption(config.genesis()) + " --base-path " + basePath));
 
             if (!votes.members().contains(key.scheme())) {
                 throw OperatorException.failure(
-                        "the validator key is of scheme " + key.scheme().id() + ", but chain "
+                        "the consensus key is of scheme " + key.scheme().id() + ", but chain "
                                 + config.genesis().name() + " votes with "
                                 + config.genesis().scheme()
                                 + ": generate a key of that scheme");
             }
-            validator = ValidatorKeyring.open(keystore, passphrase, key, votes);
+            consensus = ConsensusKeyring.open(keystore, passphrase, key, votes);
         }
         // Keys are generated only when all stored ones are accepted.
-        KeyEntry account =
-                open(basePath).loadOrGenerate(KeyPurpose.ACCOUNT.id(), KeyPurpose.ACCOUNT, votes.newest(), passphrase);
-        if (account.scheme() != SignatureSchemes.ed25519() && !votes.members().contains(account.scheme())) {
+        KeyEntry operator = open(basePath)
+                .loadOrGenerate(KeyPurpose.OPERATOR.id(), KeyPurpose.OPERATOR, votes.newest(), passphrase);
+        if (operator.scheme() != SignatureSchemes.ed25519() && !votes.members().contains(operator.scheme())) {
             throw OperatorException.failure(
-                    "the account key is of scheme " + account.scheme().id() + ", which chain "
+                    "the operator key is of scheme " + operator.scheme().id() + ", which chain "
                             + config.genesis().name() + " does not accept: generate a key of "
                             + votes.newest().id());
         }
         if (config.identity().validator()
-                && account.scheme() == SignatureSchemes.ed25519()
-                && votes.newest() != account.scheme()) {
+                && operator.scheme() == SignatureSchemes.ed25519()
+                && votes.newest() != operator.scheme()) {
             LoggerFactory.getLogger("quorate.node")
                     .warn(
-                            "the account key is Ed25519, so a quantum computer could replace this validator: hold stake with an account of {}",
+                            "the operator key is Ed25519, so a quantum computer could replace this validator: use an operator key of {}",
                             votes.newest().id());
         }
         KeyEntry node =
                 storedNode.orElseGet(() -> keystore.loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, passphrase));
-        return new NodeKeys(node, validator, account, keystore, passphrase);
+        return new NodeKeys(node, consensus, operator, keystore, passphrase);
     }
 
     /** The option that names the chain's scheme, if that is not the default. */

@@ -125,7 +125,7 @@ public record Setting<T>(
             "doppelganger-check",
             "",
             SettingTypes.FLAG,
-            "Before voting, check whether another node uses this validator key. Default: on, except on "
+            "Before voting, check whether another node uses this consensus key. Default: on, except on "
                     + "development chains.");
     static final Setting<Integer> RPC_PORT =
             of("rpc-port", "PORT", SettingTypes.PORT, "9944", "The port of JSON-RPC and /health.");

@@ -134,7 +134,7 @@ public final class Servers implements AutoCloseable {
             InstanceKeys instanceKeys = new InstanceKeys(
                     instances,
                     node.keys().passphrase(),
-                    node.keys().account().signer(),
+                    node.keys().operator().signer(),
                     Chains.votes(node.genesis()).newest(),
                     settings.calls().instanceKeys());
             return RpcServer.start(settings, node, instanceKeys, Clocks.system());

@@ -75,7 +75,7 @@ public final class ValidatorActivity implements Observer {
     /**
      * Starts without measurements.
      *
-     * @param isOwn whether a validator key is this node's
+     * @param isOwn whether a consensus key is this node's
      * @param blockInterval returns that of the current epoch
      * @param nanos a monotonic clock
      */

@@ -42,8 +42,8 @@ public final class StartupLog {
                 .ifPresentOrElse(
                         key -> LOG.info(
                                 set.indexOf(key).isPresent()
-                                        ? "votes with validator key {}"
-                                        : "holds validator key {}, and votes only once the validator set names it: see quorate validator status",
+                                        ? "votes with consensus key {}"
+                                        : "holds consensus key {}, and votes only once the validator set names it: see quorate validator status",
                                 key.brief()),
                         () -> LOG.info(
                                 config.voting().signer().isPresent()

@@ -2,7 +2,7 @@ package io.quorate.node.runtime;
 
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.network.p2p.PeerNetwork;
-import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.node.runtime.core.VerifierPool;
@@ -22,7 +22,7 @@ record EpochEvents(
         PeerNetwork network,
         VerifierPool verifierPool,
         Instrumentation instruments,
-        ValidatorKeyring keyring,
+        ConsensusKeyring keyring,
         Executor background) {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
@@ -37,7 +37,7 @@ record EpochEvents(
         background.execute(() -> {
             if (switchKey()) {
                 LOG.info(
-                        "key rotated: signing with the new validator key {} from this epoch on",
+                        "key rotated: signing with the new consensus key {} from this epoch on",
                         keyring.active().orElseThrow());
                 network.reintroduce();
             }
@@ -63,7 +63,7 @@ record EpochEvents(
         try {
             return keyring.begin(currentSet());
         } catch (KeystoreException e) {
-            LOG.warn("the new validator key is active, but its file could not be renamed: {}", e.getMessage());
+            LOG.warn("the new consensus key is active, but its file could not be renamed: {}", e.getMessage());
             return true;
         }
     }

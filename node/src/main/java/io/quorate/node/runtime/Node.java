@@ -7,9 +7,9 @@ import io.quorate.network.limits.LimitTree;
 import io.quorate.network.limits.Offenders;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
-import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
@@ -118,8 +118,8 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public ValidatorKeyring votingKeys() {
-        return parts.keys.validator();
+    public ConsensusKeyring votingKeys() {
+        return parts.keys.consensus();
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.quorate.network.limits.LimitTree;
 import io.quorate.network.limits.Offenders;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
@@ -39,7 +39,7 @@ public interface NodeService {
     Chain chain();
 
     /** The keys that this node votes with. A rotation adds one. */
-    ValidatorKeyring votingKeys();
+    ConsensusKeyring votingKeys();
 
     /**
      * The node key, which signs the transactions that need no other right than to be a member's: evidence, owner requests

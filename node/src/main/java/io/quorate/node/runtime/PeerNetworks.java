@@ -46,7 +46,7 @@ final class PeerNetworks {
                             nodeKey,
                             genesis.chain(),
                             scheme,
-                            () -> keys.validator().proof(genesis.chain(), nodeKey.peerId())),
+                            () -> keys.consensus().proof(genesis.chain(), nodeKey.peerId())),
                     settings,
                     MessageCodec.within(Limits.of(scheme)),
                     limits);

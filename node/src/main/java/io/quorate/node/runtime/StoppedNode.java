@@ -13,8 +13,8 @@ import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
+import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
@@ -133,8 +133,8 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public ValidatorKeyring votingKeys() {
-        return ValidatorKeyring.fixed(Optional.empty());
+    public ConsensusKeyring votingKeys() {
+        return ConsensusKeyring.fixed(Optional.empty());
     }
 
     @Override

@@ -77,7 +77,7 @@ final class UpgradeReadiness {
         Sender sender = new Members(state).sender(operator.publicKey());
         if (!(sender instanceof Sender.Active active) || !sender.has(Role.OPERATOR)) {
             warn("cannot declare that this node is ready for upgrade "
-                    + scheduled.getUpgrade().getName() + ": its account key " + sender.address()
+                    + scheduled.getUpgrade().getName() + ": its operator key " + sender.address()
                     + " is not an active operator key. The owner adds one with quorate member add-key");
             return;
         }

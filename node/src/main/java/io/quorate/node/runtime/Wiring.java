@@ -148,7 +148,7 @@ final class Wiring {
                 loaded,
                 base,
                 config.memory(),
-                keys.validator()::holds);
+                keys.consensus()::holds);
         this.store = resources.add(opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, limits)));
         FileSigningJournal journal =
                 resources.add(FileSigningJournal.open(base, genesis.chain(), JournalLimits.DEFAULT));
@@ -160,7 +160,7 @@ final class Wiring {
                         NodeKey.of(keys.node().seed()),
                         genesis.chain(),
                         scheme,
-                        keys.validator(),
+                        keys.consensus(),
                         inbox::offer)));
         this.events = resources.add(TimerThread.named("events"));
         this.reports = new ReportQueue(
@@ -173,7 +173,7 @@ final class Wiring {
                 epoch -> BlockStore.ifReadable(() -> store.epoch(epoch)).map(BlockStore.EpochStart::set),
                 store::state);
         ValidatorActivity activity = new ValidatorActivity(
-                names, keys.validator()::holds, this::blockInterval, reports::nanos, reports::instant);
+                names, keys.consensus()::holds, this::blockInterval, reports::nanos, reports::instant);
         this.lag = new ValidatorLag(names::set, ValidatorLag.THRESHOLD, reports::nanos);
         this.instruments = resources.add(new Instrumentation(names, base.root()));
         SignatureScheme votes = instruments.counted(scheme);
@@ -198,7 +198,7 @@ final class Wiring {
         this.verifierPool = resources.add(new VerifierPool(
                 new Ingress(
                         verifier,
-                        keys.validator()::holds,
+                        keys.consensus()::holds,
                         certified,
                         filter,
                         limits.capacity(Resource.NEXT_EPOCH).open(ResourceScope.NODE, 0)::resize),
@@ -207,18 +207,18 @@ final class Wiring {
                 isValidator,
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
                 limits));
-        // On a development chain the node's own account key may be the owner.
+        // On a development chain the node's own operator key may be the owner.
         List<PublicKey> owners = Stream.concat(
                         config.identity().owners().stream(),
-                        Stream.of(keys.account().publicKey().address()))
+                        Stream.of(keys.operator().publicKey().address()))
                 .toList();
         this.health = new HealthMonitor(
                 activity,
-                keys.validator(),
+                keys.consensus(),
                 () -> signer.flatMap(SignerClient::problem),
-                this::ownValidatorKeys,
+                this::ownConsensusKeys,
                 () -> MemberProblem.find(
-                        store.state(), keys.validator().held(), keys.account().publicKey(), owners),
+                        store.state(), keys.consensus().held(), keys.operator().publicKey(), owners),
                 diskMonitor::health,
                 this::blockInterval,
                 System::nanoTime,
@@ -250,7 +250,7 @@ final class Wiring {
                 store.head().map(head -> head.epoch().set()).orElseGet(genesis::validators),
                 names,
                 votes,
-                keys.validator());
+                keys.consensus());
 
         TimerQueue timers = new TimerQueue(System::nanoTime);
         Observer observer = new Observers(
@@ -267,12 +267,12 @@ final class Wiring {
                 store,
                 instruments.timed(journal, store.pendingWrite()),
                 chain,
-                keys.validator(),
+                keys.consensus(),
                 Optional.of(keys.node().signer()),
                 observer);
         Replica replica = new Replica(replicaConfig, replicaPorts, verifier);
         EpochEvents epochs =
-                new EpochEvents(published, network, verifierPool, instruments, keys.validator(), events.executor());
+                new EpochEvents(published, network, verifierPool, instruments, keys.consensus(), events.executor());
         ReplicaThread replicaThread = new ReplicaThread(
                 replica, published, inbox, timers, System::currentTimeMillis, epochs::onNextEpoch, termination::fail);
         this.snapshots = resources.add(new SnapshotService(
@@ -334,7 +334,7 @@ final class Wiring {
         UpgradeReadiness readiness = new UpgradeReadiness(
                 genesis.chain(),
                 chain,
-                keys.account().signer(),
+                keys.operator().signer(),
                 transaction -> transactionIntake.submit(List.of(transaction)));
         resources.add(TimerThread.named("upgrade")).every(CHECK_INTERVAL, () -> {
             ReplicaSnapshot replica = published.snapshot();
@@ -352,9 +352,9 @@ final class Wiring {
         return published.snapshot().rules().parameters().blockInterval();
     }
 
-    private Optional<ValidatorAccount.Keys> ownValidatorKeys() {
+    private Optional<ValidatorAccount.Keys> ownConsensusKeys() {
         ChainQueries queries = new ChainQueries(store.state());
-        return queries.validator(queries.accountOf(keys.account().publicKey())).flatMap(ValidatorAccount::keys);
+        return queries.validator(queries.accountOf(keys.operator().publicKey())).flatMap(ValidatorAccount::keys);
     }
 
     private void reportUpgrade() {

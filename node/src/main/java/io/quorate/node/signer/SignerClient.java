@@ -15,7 +15,7 @@ import io.quorate.network.p2p.identity.NodeCertificate;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Transport;
-import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.SignerProblem;
 import io.quorate.protocol.codec.SigningBytes;
@@ -48,7 +48,7 @@ public final class SignerClient implements AutoCloseable {
     private final NodeKey own;
     private final ChainId chain;
     private final SignatureScheme scheme;
-    private final ValidatorKeyring keyring;
+    private final ConsensusKeyring keyring;
     private final Predicate<Input> inbox;
     private final EventLoopGroup loop = Transport.BEST.eventLoops(1, "signer-io");
 
@@ -67,7 +67,7 @@ public final class SignerClient implements AutoCloseable {
             NodeKey own,
             ChainId chain,
             SignatureScheme scheme,
-            ValidatorKeyring keyring,
+            ConsensusKeyring keyring,
             Predicate<Input> inbox) {
         this.address = address;
         this.own = own;
@@ -88,7 +88,7 @@ public final class SignerClient implements AutoCloseable {
             NodeKey own,
             ChainId chain,
             SignatureScheme scheme,
-            ValidatorKeyring keyring,
+            ConsensusKeyring keyring,
             Predicate<Input> inbox) {
         SignerClient client = new SignerClient(address, own, chain, scheme, keyring, inbox);
         keyring.useSigner(

@@ -72,8 +72,8 @@ public final class SignerHome {
         SignerJournal.create(directory, chain, Round.GENESIS);
         keystore(directory)
                 .store(
-                        KeyPurpose.VALIDATOR.id(),
-                        KeyEntry.generate(KeyPurpose.VALIDATOR, scheme, new SecureRandom()),
+                        KeyPurpose.CONSENSUS.id(),
+                        KeyEntry.generate(KeyPurpose.CONSENSUS, scheme, new SecureRandom()),
                         passphrase);
     }
 
@@ -158,7 +158,7 @@ public final class SignerHome {
         return tokenKey(name)
                 .map(TokenKey::key)
                 .or(() -> keystore(directory(name))
-                        .describe(KeyPurpose.VALIDATOR.id())
+                        .describe(KeyPurpose.CONSENSUS.id())
                         .map(KeyDescription::publicKey))
                 .orElseThrow(() -> incomplete(name));
     }
@@ -168,7 +168,7 @@ public final class SignerHome {
         return tokenKey(name)
                 .map(key -> token(key.library(), key.token()).signer(labelOf(name), key.key()))
                 .or(() -> keystore(directory(name))
-                        .load(KeyPurpose.VALIDATOR.id(), passphrase)
+                        .load(KeyPurpose.CONSENSUS.id(), passphrase)
                         .map(KeyEntry::signer))
                 .orElseThrow(() -> incomplete(name));
     }

@@ -79,7 +79,7 @@ public final class SnapshotService implements AutoCloseable {
     /**
      * What snapshot sync needs of a node besides its store and network.
      *
-     * @param own whether a validator key is this node's
+     * @param own whether a consensus key is this node's
      */
     public record Setup(
             SyncConfig config,

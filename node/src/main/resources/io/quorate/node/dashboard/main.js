@@ -232,7 +232,7 @@ function showRound() {
   if (set !== undefined && state.epoch !== set.epoch) status.now();
   // Votes name validators by their index in their own epoch's set: keep the last view until set and round match.
   if (set === undefined || (shown !== undefined && shown.epoch !== set.epoch)) return;
-  const byKey = new Map(peers.filter((peer) => peer.validatorKey).map((peer) => [peer.validatorKey, peer]));
+  const byKey = new Map(peers.filter((peer) => peer.consensusKey).map((peer) => [peer.consensusKey, peer]));
   showValidators(set, { self: state.self, round: shown, peers: byKey });
   if (shown === undefined) return;
   const after = (kind) => shown.certificates.find((certificate) => certificate.kind === kind)?.afterMicros;

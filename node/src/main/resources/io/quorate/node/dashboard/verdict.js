@@ -15,7 +15,7 @@ export function summarizeHealth(health, view) {
     return { level: 'bad', verdict: 'This validator is not voting', why: 'Another node is using its key. Run quorate diagnose.' };
   }
   if (health.signing === 'WRONG_KEY') {
-    return { level: 'bad', verdict: 'This validator is not voting', why: 'Its validator key is missing. Run quorate diagnose.' };
+    return { level: 'bad', verdict: 'This validator is not voting', why: 'Its consensus key is missing. Run quorate diagnose.' };
   }
   if (health.signing?.startsWith('SIGNER_')) {
     return { level: 'bad', verdict: 'This validator is not voting', why: 'It gets no signatures from its signer. Run quorate diagnose.' };

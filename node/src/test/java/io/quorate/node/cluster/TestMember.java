@@ -34,8 +34,8 @@ public record TestMember(String name, KeyEntry owner, KeyEntry operator, KeyEntr
         return new TestMember(
                 name,
                 derive(KeyPurpose.OWNER, name),
-                derive(KeyPurpose.ACCOUNT, name),
-                derive(KeyPurpose.VALIDATOR, name),
+                derive(KeyPurpose.OPERATOR, name),
+                derive(KeyPurpose.CONSENSUS, name),
                 IntStream.range(0, nodeKeys)
                         .mapToObj(number -> derive(KeyPurpose.NODE, name + " " + number))
                         .toList());

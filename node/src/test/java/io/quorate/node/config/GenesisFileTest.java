@@ -318,7 +318,8 @@ class GenesisFileTest {
                 "validators[1].file: its node key is also another founder's");
         refuses(
                 founded(TestFounders.file(
-                        "a", Map.of(Role.OPERATOR, DevelopmentKeys.EVE.account().signer()))),
+                        "a",
+                        Map.of(Role.OPERATOR, DevelopmentKeys.EVE.operator().signer()))),
                 "validators[0].file: its operator key is a public development key");
         refuses(founded(TestFounders.file("a")).replaceFirst("\"a\"", "\"b\""), "is the file of another member, a");
     }

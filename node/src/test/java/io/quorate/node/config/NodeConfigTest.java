@@ -45,7 +45,7 @@ class NodeConfigTest {
 
         NodeConfig example = NodeConfig.of(settings, Map.of());
 
-        assertThat(NodeKeys.load(example, Map.of()).validator().held()).hasSize(1);
+        assertThat(NodeKeys.load(example, Map.of()).consensus().held()).hasSize(1);
     }
 
     @Test
@@ -79,7 +79,7 @@ class NodeConfigTest {
                         .development())
                 .isEmpty();
 
-        Files.createFile(Files.createDirectories(NodeKeys.directory(directory)).resolve("validator.json"));
+        Files.createFile(Files.createDirectories(NodeKeys.directory(directory)).resolve("consensus.json"));
         NodeConfig.Identity joined = config(
                         Map.of("chain", "dev", "validator", "true", "base-path", directory.toString()))
                 .identity();
@@ -243,7 +243,7 @@ class NodeConfigTest {
     }
 
     @Test
-    void aNodeKeyIsGeneratedOnceButAValidatorKeyNever() {
+    void aNodeKeyIsGeneratedOnceButAConsensusKeyNever() {
         NodeConfig follower = config(
                 Map.of("chain", "local", "base-path", directory.resolve("f").toString()));
 
@@ -251,7 +251,7 @@ class NodeConfigTest {
         NodeKeys again = NodeKeys.load(follower, Map.of());
 
         assertThat(again.node()).isEqualTo(first.node());
-        assertThat(first.validator().held()).isEmpty();
+        assertThat(first.consensus().held()).isEmpty();
         NodeConfig validator = config(Map.of(
                 "chain",
                 "local",
@@ -260,8 +260,8 @@ class NodeConfigTest {
                 "base-path",
                 directory.resolve("f").toString()));
         assertThatThrownBy(() -> NodeKeys.load(validator, Map.of()))
-                .hasMessageContaining("there is no validator key in ")
-                .hasMessageContaining("quorate key generate --purpose validator");
+                .hasMessageContaining("there is no consensus key in ")
+                .hasMessageContaining("quorate key generate --purpose consensus");
     }
 
     @Test

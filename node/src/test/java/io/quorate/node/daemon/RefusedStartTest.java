@@ -67,7 +67,7 @@ class RefusedStartTest {
     @CsvSource({
         "chain, local, holds chain",
         "halt-height, 1, has been passed",
-        "validator, true, no validator key",
+        "validator, true, no consensus key",
         "trusted, 1:1111111111111111111111111111111111111111111111111111111111111111, followed a fork",
         "listen-addr, 192.0.2.1, cannot listen"
     })
@@ -90,7 +90,7 @@ class RefusedStartTest {
         "journal.id, does not name a journal",
         "journal/current, signing journal",
         "db/CURRENT, the database",
-        "keystore/account.json, key file",
+        "keystore/operator.json, key file",
         "tokens/ci.json, token file"
     })
     void forADamagedFile(String name, String reason) throws IOException {

@@ -95,7 +95,7 @@ class ClockSkewTest {
         return VotingKeys.of(
                 DevelopmentKeys.byName(GENESIS.members().get(validator).name())
                         .orElseThrow()
-                        .validator()
+                        .consensus()
                         .signer());
     }
 

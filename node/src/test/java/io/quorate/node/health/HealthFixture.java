@@ -49,7 +49,7 @@ final class HealthFixture {
     }
 
     static Optional<PublicKey> key(String name) {
-        return DevelopmentKeys.byName(name).map(keys -> keys.validator().publicKey());
+        return DevelopmentKeys.byName(name).map(keys -> keys.consensus().publicKey());
     }
 
     /** Checks and logs, as a node does every second. */

@@ -18,7 +18,7 @@ class MissingKeyTest {
     private static final ReplicaSnapshot AT_SIX = HealthMonitorTest.at(6, new Waiting.Start(), Optional.empty());
 
     private final HealthFixture eve =
-            holding(VotingKeys.of(DevelopmentKeys.EVE.validator().signer()));
+            holding(VotingKeys.of(DevelopmentKeys.EVE.consensus().signer()));
 
     private HealthFixture holding(VotingKeys keys) {
         HealthFixture node = new HealthFixture(keys, Duration.ofSeconds(1), () -> 0, () -> 0);
@@ -51,7 +51,7 @@ class MissingKeyTest {
             assertThat(verdict(eve, 7, true)).isEqualTo(NodeSigning.WRONG_KEY);
             assertThat(verdict(eve, 7, true)).isEqualTo(NodeSigning.WRONG_KEY);
             assertThat(eve.check().missingKey())
-                    .contains(DevelopmentKeys.ALICE.validator().publicKey());
+                    .contains(DevelopmentKeys.ALICE.consensus().publicKey());
             assertThat(log.lines())
                     .filteredOn(line -> line.contains("docs/operate/lost-key.md"))
                     .hasSize(1);

@@ -25,7 +25,7 @@ class SignerHealthTest {
     @Test
     void itDoesNotWhileALocalKeyVotes() {
         assertThat(withAbsentSigner(
-                                VotingKeys.of(DevelopmentKeys.ALICE.validator().signer()))
+                                VotingKeys.of(DevelopmentKeys.ALICE.consensus().signer()))
                         .signing()
                         .isFault())
                 .isFalse();

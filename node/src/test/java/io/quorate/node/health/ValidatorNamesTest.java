@@ -31,7 +31,7 @@ class ValidatorNamesTest {
 
     /** Records an account as the ledger does when it joins. */
     private void join(String name, DevelopmentKeys owner, PublicKey... keys) {
-        PublicKey account = owner.account().publicKey();
+        PublicKey account = owner.operator().publicKey();
         for (PublicKey key : keys) {
             ConsensusKeys.bind(state, key, account);
         }
@@ -69,8 +69,8 @@ class ValidatorNamesTest {
     /** Dashboards and silenced alerts go on working after a rotation. */
     @Test
     void aValidatorKeepsItsNameThroughJoinsAndRotations() {
-        PublicKey first = DevelopmentKeys.DAVE.validator().publicKey();
-        PublicKey second = DevelopmentKeys.EVE.validator().publicKey();
+        PublicKey first = DevelopmentKeys.DAVE.consensus().publicKey();
+        PublicKey second = DevelopmentKeys.EVE.consensus().publicKey();
         join("frankfurt-1", DevelopmentKeys.DAVE, first, second);
         ValidatorNames names = names(Chains.load("dev"));
 
@@ -81,8 +81,8 @@ class ValidatorNamesTest {
 
     @Test
     void aNewcomerCannotTakeTheNameOfAnother() {
-        PublicKey alice = DevelopmentKeys.ALICE.validator().publicKey();
-        PublicKey dave = DevelopmentKeys.DAVE.validator().publicKey();
+        PublicKey alice = DevelopmentKeys.ALICE.consensus().publicKey();
+        PublicKey dave = DevelopmentKeys.DAVE.consensus().publicKey();
         join("alice", DevelopmentKeys.ALICE, alice);
         join("alice", DevelopmentKeys.DAVE, dave);
         ValidatorNames names = names(Chains.load("dev"));
@@ -90,6 +90,6 @@ class ValidatorNamesTest {
         assertThat(names.of(alice)).isEqualTo("alice");
         assertThat(names.of(dave))
                 .isEqualTo("alice "
-                        + DevelopmentKeys.DAVE.account().publicKey().toHex().substring(0, 8));
+                        + DevelopmentKeys.DAVE.operator().publicKey().toHex().substring(0, 8));
     }
 }

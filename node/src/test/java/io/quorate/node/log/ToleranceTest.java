@@ -23,7 +23,7 @@ class ToleranceTest {
         List<Validator> validators = new ArrayList<>();
         for (String power : powers.split(" ", -1)) {
             DevelopmentKeys keys = List.of(DevelopmentKeys.values()).get(validators.size());
-            validators.add(new Validator(keys.validator().publicKey(), new VotingPower(Long.parseLong(power))));
+            validators.add(new Validator(keys.consensus().publicKey(), new VotingPower(Long.parseLong(power))));
         }
         return ValidatorSet.of(validators);
     }

@@ -181,7 +181,7 @@ class AnonymousCallsTest {
 
     /** A transaction of a little more than 32 KiB. */
     private static Transaction transaction(RpcHarness rpc, int salt) {
-        Signer signer = DevelopmentKeys.BOB.account().signer();
+        Signer signer = DevelopmentKeys.BOB.operator().signer();
         Operation put = new KvOperation.PutValue("k", Bytes.of(new byte[32 * 1024]), Optional.empty());
         Transaction.Draft draft = new Transaction.Draft(
                 rpc.node.genesis().chain(),

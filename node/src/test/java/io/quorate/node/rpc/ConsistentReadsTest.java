@@ -77,7 +77,7 @@ class ConsistentReadsTest {
                 new BlockTime(node.clock().millis()), node.consensus().head().time());
         return new TransactionBuilder(FakeNode.CHAIN, now.plus(Duration.ofMinutes(5)))
                 .add(new KvOperation.PutValue("k", Bytes.ofText(value), Optional.empty()))
-                .sign(DevelopmentKeys.DAVE.account().signer());
+                .sign(DevelopmentKeys.DAVE.operator().signer());
     }
 
     private Transaction put(String value) {

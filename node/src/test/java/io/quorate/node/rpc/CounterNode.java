@@ -49,7 +49,7 @@ public record CounterNode(Node node, RpcServer server, Path genesisFile) impleme
         InstanceKeys keys = new InstanceKeys(
                 Keystore.open(directory.resolve("instances")),
                 Optional.empty(),
-                node.keys().account().signer(),
+                node.keys().operator().signer(),
                 SignatureSchemes.ed25519(),
                 20);
         return new CounterNode(node, RpcServer.start(RpcHarness.defaults(), node, keys, Clocks.system()), genesis);

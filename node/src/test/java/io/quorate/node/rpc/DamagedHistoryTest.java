@@ -90,7 +90,7 @@ class DamagedHistoryTest {
         InstanceKeys keys = new InstanceKeys(
                 Keystore.open(directory.resolve("instances")),
                 Optional.empty(),
-                ALICE.account().signer(),
+                ALICE.operator().signer(),
                 SignatureSchemes.ed25519(),
                 10);
         RpcConfig config = RpcConfig.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));

@@ -16,7 +16,7 @@ import io.quorate.network.limits.Offenders;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
-import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
@@ -172,13 +172,13 @@ public final class FakeNode implements NodeService, BlockStore {
     /** Gives the chain a budget, and the node a key of member bob, which then pays for its transactions. */
     FakeNode withBudget(StorageBudget limit) {
         budget = limit;
-        nodeKey = DevelopmentKeys.BOB.account().signer();
+        nodeKey = DevelopmentKeys.BOB.operator().signer();
         return this;
     }
 
     @Override
-    public ValidatorKeyring votingKeys() {
-        return ValidatorKeyring.fixed(Optional.of(DevelopmentKeys.BOB.validator()));
+    public ConsensusKeyring votingKeys() {
+        return ConsensusKeyring.fixed(Optional.of(DevelopmentKeys.BOB.consensus()));
     }
 
     /** A node that serves the blocks of another store. */
@@ -317,8 +317,8 @@ public final class FakeNode implements NodeService, BlockStore {
                         Stream.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE)
                                 .map(keys -> new Genesis.Member(
                                         keys.id(),
-                                        keys.validator().publicKey(),
-                                        keys.account().publicKey(),
+                                        keys.consensus().publicKey(),
+                                        keys.operator().publicKey(),
                                         new VotingPower(1)))
                                 .toList())
                 .withModules(Ledger.SPECS);
@@ -394,7 +394,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 Optional.of(new BuildInfo("0.0.7", "04d68e57a1")),
                 true,
                 Optional.of("bob"),
-                Optional.of(DevelopmentKeys.BOB.validator().publicKey()),
+                Optional.of(DevelopmentKeys.BOB.consensus().publicKey()),
                 Duration.ofMillis(12),
                 7,
                 1_000,

@@ -124,7 +124,7 @@ class GoldenAnswersTest {
     }
 
     private String signed(Operation... operations) {
-        Signer signer = DevelopmentKeys.DAVE.account().signer();
+        Signer signer = DevelopmentKeys.DAVE.operator().signer();
         Transaction.Draft draft = new Transaction.Draft(
                 FakeNode.CHAIN,
                 signer.publicKey(),
@@ -138,7 +138,7 @@ class GoldenAnswersTest {
     private static Vote vote(int block) {
         Subject subject =
                 Subject.finalize(Round.of(1, 1), View.ZERO, new BlockId(Sha256.hash(new byte[] {(byte) block})));
-        Signer signer = DevelopmentKeys.BOB.validator().signer();
+        Signer signer = DevelopmentKeys.BOB.consensus().signer();
         return new Vote(subject, new ValidatorIndex(1), signer.sign(SigningBytes.of(FakeNode.CHAIN, subject)));
     }
 

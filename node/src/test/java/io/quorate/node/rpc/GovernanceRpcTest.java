@@ -107,7 +107,7 @@ class GovernanceRpcTest {
     void anApprovalByAReplacedOwnerKeyIsMissingAgain() {
         Proposal proposal = owners.proposal(setStake("charlie", 5));
         rpc.result("member.submit", owners.approval(ALICE, 1, proposal));
-        Signer next = DAVE.account().signer();
+        Signer next = DAVE.operator().signer();
         OwnerAction.Builder replace = OwnerAction.newBuilder();
         replace.getReplaceOwnerBuilder().setKey(OwnerRequests.newKey(next, "alice", next.publicKey(), Role.OWNER));
 
@@ -118,8 +118,8 @@ class GovernanceRpcTest {
         assertThat(rpc.result("member.get", "{'key':'" + next.publicKey() + "'}")
                         .at("/member/account")
                         .textValue())
-                .isEqualTo(ALICE.account().publicKey().toHex());
-        assertThat(rpc.error("member.get", "{'key':'" + ALICE.account().publicKey() + "'}")
+                .isEqualTo(ALICE.operator().publicKey().toHex());
+        assertThat(rpc.error("member.get", "{'key':'" + ALICE.operator().publicKey() + "'}")
                         .get("message")
                         .textValue())
                 .endsWith("of member alice was revoked");
@@ -215,7 +215,7 @@ class GovernanceRpcTest {
                 .submit(new TransactionBuilder(
                                 FakeNode.CHAIN, new BlockTime(rpc.node.clock().millis()).plus(Duration.ofMinutes(5)))
                         .add(Governance.declareReady(Proposals.id(proposal)))
-                        .sign(BOB.account().signer()))
+                        .sign(BOB.operator().signer()))
                 .join();
 
         JsonNode plan = rpc.result("chain.upgrade", "[]").get("upgrade");

@@ -24,9 +24,9 @@ final class MethodsFixture {
         InstanceKeys keys = new InstanceKeys(
                 Keystore.open(directory.resolve("fixture")),
                 Optional.empty(),
-                DevelopmentKeys.ALICE.account().signer(),
+                DevelopmentKeys.ALICE.operator().signer(),
                 SignatureSchemes.ed25519(),
                 10);
-        return Methods.of(node, keys.account(), new BuiltInRpc(node, keys), workers, config, Clocks.system());
+        return Methods.of(node, keys.operator(), new BuiltInRpc(node, keys), workers, config, Clocks.system());
     }
 }

@@ -64,14 +64,14 @@ class PrunedNodesTest {
         return new TransactionBuilder(
                         node.genesis().chain(), new BlockTime(System.currentTimeMillis() + lifetime.toMillis()))
                 .add(new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()))
-                .sign(DevelopmentKeys.DAVE.account().signer());
+                .sign(DevelopmentKeys.DAVE.operator().signer());
     }
 
     private void check(NodeService node, Transaction old) throws Exception {
         InstanceKeys keys = new InstanceKeys(
                 Keystore.open(directory.resolve("instances")),
                 Optional.empty(),
-                DevelopmentKeys.ALICE.account().signer(),
+                DevelopmentKeys.ALICE.operator().signer(),
                 SignatureSchemes.ed25519(),
                 1);
         try (RpcServer server = RpcServer.start(RpcHarness.defaults(), node, keys, Clocks.system())) {

@@ -71,7 +71,7 @@ public final class RpcHarness implements AutoCloseable {
         InstanceKeys keys = new InstanceKeys(
                 Keystore.open(directory.resolve("instances")),
                 Optional.empty(),
-                DevelopmentKeys.ALICE.account().signer(),
+                DevelopmentKeys.ALICE.operator().signer(),
                 SignatureSchemes.ed25519(),
                 config.calls().instanceKeys());
         try {
@@ -90,7 +90,7 @@ public final class RpcHarness implements AutoCloseable {
     private Map<String, RpcMethod> described(RpcConfig config, InstanceKeys keys) {
         List<RpcMethod> all = new ArrayList<>(Methods.of(
                 node,
-                keys.account(),
+                keys.operator(),
                 new BuiltInRpc(node, keys),
                 new Workers(1, 1, new LimitTree(Clocks.system())),
                 config,

@@ -80,7 +80,7 @@ class RpcHttpTest {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             assertThat(rpc.get("/health").statusCode()).isEqualTo(200);
             assertThat(rpc.get("/ready").statusCode()).isEqualTo(200);
-            rpc.node.silence(DevelopmentKeys.BOB.validator().publicKey(), Duration.ofSeconds(20));
+            rpc.node.silence(DevelopmentKeys.BOB.consensus().publicKey(), Duration.ofSeconds(20));
             assertThat(rpc.get("/health").body()).contains("\"notVoting\":[\"bob\"]");
             rpc.node.startCatchUp(9);
             assertThat(rpc.get("/health").statusCode()).isEqualTo(200);
@@ -436,7 +436,7 @@ class RpcHttpTest {
             InstanceKeys keys = new InstanceKeys(
                     Keystore.open(directory.resolve("other")),
                     Optional.empty(),
-                    DevelopmentKeys.BOB.account().signer(),
+                    DevelopmentKeys.BOB.operator().signer(),
                     SignatureSchemes.ed25519(),
                     1);
             assertThatThrownBy(() -> RpcServer.start(RpcConfig.at(taken), rpc.node, keys, Clocks.system()))

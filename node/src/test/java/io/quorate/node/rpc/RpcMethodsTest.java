@@ -66,7 +66,7 @@ class RpcMethodsTest {
     }
 
     private static Transaction signedBy(DevelopmentKeys keys, Operation... operations) {
-        Signer signer = keys.account().signer();
+        Signer signer = keys.operator().signer();
         Transaction.Draft draft = new Transaction.Draft(
                 FakeNode.CHAIN,
                 signer.publicKey(),
@@ -209,7 +209,7 @@ class RpcMethodsTest {
         assertThat(got.get("value").textValue()).isEqualTo("gr\u00fc\u00df");
         assertThat(got.get("height")).isEqualTo(put.get("height"));
         assertThat(got.get("owner").textValue())
-                .isEqualTo(DevelopmentKeys.ALICE.account().publicKey().toHex());
+                .isEqualTo(DevelopmentKeys.ALICE.operator().publicKey().toHex());
         assertThat(rpc.result("kv.put", "['k','2']").get("created").booleanValue())
                 .isFalse();
         assertThat(rpc.error("kv.get", "['other']").get("code").intValue()).isEqualTo(-32003);
@@ -431,7 +431,7 @@ class RpcMethodsTest {
         JsonNode peers = rpc.result("net.peers", "[]");
         assertThat(peers.at("/peers/0/direction").textValue()).isEqualTo("inbound");
         assertThat(peers.at("/peers/0/validator").textValue()).isEqualTo("bob");
-        assertThat(peers.at("/peers/0/validatorKey")).isEqualTo(set.at("/validators/1/publicKey"));
+        assertThat(peers.at("/peers/0/consensusKey")).isEqualTo(set.at("/validators/1/publicKey"));
         assertThat(peers.at("/peers/0/penaltyScore").intValue()).isEqualTo(60);
     }
 
@@ -526,8 +526,8 @@ class RpcMethodsTest {
     /** Bob is connected. Another validator is not, so its silence says nothing more. */
     @Test
     void healthNamesConnectedValidatorsThatDoNotVoteAndWrongClocks() {
-        PublicKey alice = DevelopmentKeys.ALICE.validator().publicKey();
-        PublicKey bob = DevelopmentKeys.BOB.validator().publicKey();
+        PublicKey alice = DevelopmentKeys.ALICE.consensus().publicKey();
+        PublicKey bob = DevelopmentKeys.BOB.consensus().publicKey();
         rpc.node.silence(alice, Duration.ofSeconds(40));
         rpc.node.silence(bob, Duration.ofSeconds(42));
         rpc.node.measure(

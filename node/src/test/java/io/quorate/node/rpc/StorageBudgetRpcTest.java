@@ -36,11 +36,11 @@ class StorageBudgetRpcTest {
     private Transaction junk(RpcHarness rpc) {
         Transaction.Draft draft = new Transaction.Draft(
                 FakeNode.CHAIN,
-                BOB.account().publicKey(),
+                BOB.operator().publicKey(),
                 new Transaction.Salt(0, salt++),
                 new BlockTime(rpc.node.clock().millis() + 600_000),
                 List.of(Operation.of("none", StringValue.of("x".repeat(60_000))).encode()));
-        return draft.signed(BOB.account().signer().sign(draft.signingBytes()));
+        return draft.signed(BOB.operator().signer().sign(draft.signingBytes()));
     }
 
     private void spend(RpcHarness rpc) {

@@ -212,8 +212,8 @@ class SubscriptionTest {
     void evidenceFinalityAndTransactionsOfOneSenderAreSent() {
         try (RpcHarness rpc = new RpcHarness(directory).withLedger();
                 TestSocket socket = new TestSocket(rpc.server.address())) {
-            String alice = DevelopmentKeys.ALICE.account().publicKey().toHex();
-            String bob = DevelopmentKeys.BOB.account().publicKey().toHex();
+            String alice = DevelopmentKeys.ALICE.operator().publicKey().toHex();
+            String bob = DevelopmentKeys.BOB.operator().publicKey().toHex();
             String finality = socket.call("subscribe", "['finality']")
                     .at("/result/subscription")
                     .textValue();
@@ -549,7 +549,7 @@ class SubscriptionTest {
     void notificationsStartOnlyAfterTheSubscriptionsOwnResponse() {
         try (RpcHarness rpc = new RpcHarness(directory);
                 TestSocket socket = new TestSocket(rpc.server.address())) {
-            Signer signer = DevelopmentKeys.DAVE.account().signer();
+            Signer signer = DevelopmentKeys.DAVE.operator().signer();
             Transaction.Draft draft = new Transaction.Draft(
                     FakeNode.CHAIN,
                     signer.publicKey(),

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole nodes on a chain of one member, acme, whose validator is alice: network.md, Admission. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ClosedNodesTest {
-    private static final Signer OWNER = FERDIE.account().signer();
+    private static final Signer OWNER = FERDIE.operator().signer();
 
     @TempDir
     Path directory = Path.of("");
@@ -72,13 +72,13 @@ class ClosedNodesTest {
                 "acme",
                 List.of(
                         Map.entry(Role.OWNER, OWNER),
-                        Map.entry(Role.CONSENSUS, ALICE.validator().signer()),
-                        Map.entry(Role.OPERATOR, ALICE.account().signer()),
+                        Map.entry(Role.CONSENSUS, ALICE.consensus().signer()),
+                        Map.entry(Role.OPERATOR, ALICE.operator().signer()),
                         Map.entry(Role.NODE, ALICE.node().signer())),
                 List.of("/ip4/127.0.0.1/tcp/" + port + "/p2p/" + peerId(ALICE)));
         Genesis.Member acme = new Genesis.Member(
                 "acme",
-                ALICE.validator().publicKey(),
+                ALICE.consensus().publicKey(),
                 OWNER.publicKey(),
                 new VotingPower(100),
                 Optional.of(file.toByteString()));
@@ -223,7 +223,7 @@ class ClosedNodesTest {
         Node anybody = start(DAVE, settings);
 
         awaitHeight(anybody, write(alice, empty(alice, alice.nodeKey())));
-        Transaction relayed = empty(alice, ALICE.account().signer());
+        Transaction relayed = empty(alice, ALICE.operator().signer());
         assertThat(anybody.submit(relayed).get()).isEmpty();
         assertThat(alice.whenFinal(relayed.id()).get().result()).isInstanceOf(TransactionResult.Ok.class);
         assertThat(open.parts.network.principal(anybody.peerId())).isEqualTo(Principal.PUBLIC);

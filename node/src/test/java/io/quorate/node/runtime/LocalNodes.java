@@ -60,6 +60,6 @@ public record LocalNodes(Path directory) {
         BlockTime expiry = new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(2));
         return new TransactionBuilder(node.genesis().chain(), expiry)
                 .add(new KvOperation.PutValue("key" + number, Bytes.ofText("value"), Optional.empty()))
-                .sign(DevelopmentKeys.DAVE.account().signer());
+                .sign(DevelopmentKeys.DAVE.operator().signer());
     }
 }

@@ -36,8 +36,8 @@ import java.util.Optional;
 /** Writes a valid chain of empty blocks, fifty a second up to now, without running validators. */
 final class LongChain {
     private static final List<Signer> QUORUM = List.of(
-            DevelopmentKeys.ALICE.validator().signer(),
-            DevelopmentKeys.BOB.validator().signer());
+            DevelopmentKeys.ALICE.consensus().signer(),
+            DevelopmentKeys.BOB.consensus().signer());
 
     private LongChain() {}
 

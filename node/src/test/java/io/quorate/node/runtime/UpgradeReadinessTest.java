@@ -78,7 +78,7 @@ class UpgradeReadinessTest {
             SignatureSchemes.ed25519(),
             SignatureSchemes.ed25519(),
             ModuleErrors.IGNORE);
-    private final Signer alice = DevelopmentKeys.ALICE.account().signer();
+    private final Signer alice = DevelopmentKeys.ALICE.operator().signer();
     private MerkleState state = chain.genesis(genesis).changes().over(MerkleState.empty());
     private final List<Transaction> sent = new ArrayList<>();
     private final UpgradeReadiness readiness = new UpgradeReadiness(genesis.chain(), chain, alice, sent::add);

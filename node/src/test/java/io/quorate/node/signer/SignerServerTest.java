@@ -10,7 +10,7 @@ import io.quorate.network.LogCapture;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.SigningJournal;
@@ -61,7 +61,7 @@ class SignerServerTest {
     Path directory;
 
     private final BlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
-    private final ValidatorKeyring keyring = ValidatorKeyring.fixed(Optional.empty());
+    private final ConsensusKeyring keyring = ConsensusKeyring.fixed(Optional.empty());
     private final List<SignerClient> clients = new ArrayList<>();
     private SignatureScheme scheme = SignatureSchemes.ed25519();
     private SignerHome home;

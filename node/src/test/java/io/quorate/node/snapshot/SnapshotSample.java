@@ -95,7 +95,7 @@ final class SnapshotSample {
                 .toList();
         Transaction transaction = new Transaction.Draft(
                         genesis.chain(),
-                        DevelopmentKeys.DAVE.account().publicKey(),
+                        DevelopmentKeys.DAVE.operator().publicKey(),
                         new Transaction.Salt(0, 0),
                         genesis.time().plus(Duration.ofMinutes(1)),
                         operations)
@@ -172,7 +172,7 @@ final class SnapshotSample {
 
     private Signature sign(PublicKey key, Subject subject) {
         return Stream.of(DevelopmentKeys.values())
-                .map(keys -> keys.validator().signer())
+                .map(keys -> keys.consensus().signer())
                 .filter(signer -> signer.publicKey().equals(key))
                 .findFirst()
                 .orElseThrow()

@@ -63,7 +63,7 @@ public final class Peers {
         }
     }
 
-    /** Called when a peer connects; {@code validator} is the validator key that it proved to hold, if any. */
+    /** Called when a peer connects; {@code validator} is the consensus key that it proved to hold, if any. */
     public void connected(PeerId id, Optional<PublicKey> validator) {
         Peer fresh = new Peer(validator);
         Optional.ofNullable(peers.put(id, fresh)).ifPresent(this::forget);

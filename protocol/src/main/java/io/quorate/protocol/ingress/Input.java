@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** An input of a replica. Inputs are plain data, so that they can be recorded and replayed. */
 public sealed interface Input {
-    /** A peer connected; {@code validator} is the validator key that it proved to hold, if any. */
+    /** A peer connected; {@code validator} is the consensus key that it proved to hold, if any. */
     record Connected(PeerId peer, Optional<PublicKey> validator) implements Input {}
 
     /** A peer disconnected. */

@@ -116,7 +116,7 @@ public final class Verifier {
     private <T> Verdict<T> signed(T value, PublicKey by, byte[] message, Signature signature) {
         return votes.verify(by, message, signature)
                 ? accepted(value)
-                : new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature of validator key " + by.brief());
+                : new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature of consensus key " + by.brief());
     }
 
     /** Checks a certificate under the set of its epoch: length, membership and power first, then the signatures. */

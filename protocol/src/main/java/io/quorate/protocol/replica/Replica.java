@@ -363,7 +363,7 @@ public final class Replica implements Ingress.Knowledge {
 
     // ---- peers
 
-    /** Called when a peer connects; {@code validator} is the validator key that it proved to hold, if any. */
+    /** Called when a peer connects; {@code validator} is the consensus key that it proved to hold, if any. */
     private void onConnected(PeerId peer, Optional<PublicKey> validator) {
         peers.connected(peer, validator);
         newPeers.add(peer);

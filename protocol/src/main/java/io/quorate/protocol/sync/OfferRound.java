@@ -223,7 +223,7 @@ final class OfferRound {
     /**
      * Whether enough peers say that they lack a block. One that has not replied counts as having it.
      *
-     * @param own whether a validator key is this node's
+     * @param own whether a consensus key is this node's
      */
     boolean confirmsMissing(Height block, Candidate candidate, Predicate<PublicKey> own) {
         // network.md, Left behind

@@ -65,7 +65,7 @@ public final class SnapshotSync implements AutoCloseable {
      *
      * @param rules those of the epoch after the store's head; not called while the store is empty
      * @param configured whether the operator named a peer, as a bootnode or reserved node
-     * @param own whether a validator key is this node's
+     * @param own whether a consensus key is this node's
      */
     public SnapshotSync(
             SyncConfig config,

@@ -31,7 +31,7 @@ public final class ValidatorSet {
             ValidatorIndex index = new ValidatorIndex(i);
             indexes.add(index);
             if (byKey.put(validator.key(), index) != null) {
-                throw new IllegalArgumentException("validator key " + validator.key() + " is in the set twice");
+                throw new IllegalArgumentException("consensus key " + validator.key() + " is in the set twice");
             }
             sum = sum.plus(validator.power());
         }

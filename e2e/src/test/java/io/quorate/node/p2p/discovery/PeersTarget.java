@@ -29,7 +29,7 @@ public final class PeersTarget implements FuzzTarget {
             NodeKey.of(DevelopmentKeys.BOB.node().seed()),
             new ChainId(Hash.ZERO),
             SignatureSchemes.ed25519(),
-            Optional.of(DevelopmentKeys.BOB.validator().signer()));
+            Optional.of(DevelopmentKeys.BOB.consensus().signer()));
     private final PeerRecord signed = PeerRecord.sign(
             peer,
             7,

@@ -86,7 +86,7 @@ public final class PeerBook {
             return number(target(record.validator().map(ValidatorProof::key).orElse(record.nodeKey())));
         }
 
-        private Optional<PublicKey> validatorKey() {
+        private Optional<PublicKey> consensusKey() {
             return record.validator().map(ValidatorProof::key);
         }
     }
@@ -100,7 +100,7 @@ public final class PeerBook {
     private final Set<PeerId> reached = new LinkedHashSet<>();
 
     private final Map<PublicKey, PeerId> validators = new LinkedHashMap<>();
-    private Set<PublicKey> validatorKeys = Set.of();
+    private Set<PublicKey> consensusKeys = Set.of();
     private volatile Set<InetAddress> validatorHosts = Set.of();
     private int heard;
     private long changes;
@@ -190,7 +190,7 @@ public final class PeerBook {
     /** Whether the peer is kept however many others are added. */
     private boolean isProtected(PeerId peer, Entry entry) {
         return entry.reachedIn != null
-                || entry.validatorKey()
+                || entry.consensusKey()
                         .map(validators::get)
                         .filter(peer::equals)
                         .isPresent();
@@ -255,15 +255,15 @@ public final class PeerBook {
 
     /** Sets the validators of the current set. */
     public synchronized void validators(Set<PublicKey> keys) {
-        validatorKeys = Set.copyOf(keys);
+        consensusKeys = Set.copyOf(keys);
         assignValidators();
     }
 
     private void assignValidators() {
         Set<PeerId> former = new LinkedHashSet<>(validators.values());
         validators.clear();
-        entries.forEach((peer, entry) -> entry.validatorKey()
-                .filter(validatorKeys::contains)
+        entries.forEach((peer, entry) -> entry.consensusKey()
+                .filter(consensusKeys::contains)
                 .ifPresent(key -> validators.merge(key, peer, this::newer)));
         validatorHosts = validators.values().stream()
                 .flatMap(peer -> entry(peer).record.addresses().stream())
@@ -274,7 +274,7 @@ public final class PeerBook {
         former.forEach(this::updateSources);
     }
 
-    /** The peer with the newer record, of two with the same validator key: the validator may have a new node key. */
+    /** The peer with the newer record, of two with the same consensus key: the validator may have a new node key. */
     private PeerId newer(PeerId one, PeerId other) {
         return entry(one).record.number() < entry(other).record.number() ? other : one;
     }
@@ -322,8 +322,8 @@ public final class PeerBook {
      * @param connected the validators to which this node is connected; it need not find them
      */
     synchronized List<Hash> missing(Set<PublicKey> connected, int count) {
-        Optional<PublicKey> self = own.validatorKey();
-        List<PublicKey> missing = new ArrayList<>(validatorKeys);
+        Optional<PublicKey> self = own.consensusKey();
+        List<PublicKey> missing = new ArrayList<>(consensusKeys);
         missing.removeIf(
                 key -> validators.containsKey(key) || connected.contains(key) || self.equals(Optional.of(key)));
         // The order of a set differs between processes, and the same seed must choose the same keys.

@@ -36,7 +36,7 @@ public record Identity(
     }
 
     /** The consensus key that this node proves. */
-    public Optional<PublicKey> validatorKey() {
+    public Optional<PublicKey> consensusKey() {
         return validatorProof().map(Hello.ValidatorProof::key);
     }
 }

@@ -62,7 +62,7 @@ class LookUpTest {
         }
 
         private Optional<PublicKey> validator() {
-            return identity.validatorKey();
+            return identity.consensusKey();
         }
 
         private List<PeerRecord> receive(Node from, List<PeerRecord> records) {

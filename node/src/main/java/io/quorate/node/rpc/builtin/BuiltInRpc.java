@@ -25,14 +25,14 @@ public final class BuiltInRpc implements ModuleRpc {
     @Override
     public List<Object> methods(StateReads reads, SignedCalls calls) {
         InstanceCalls instances = new InstanceCalls(node, keys);
-        CallerNames names = new CallerNames(node, keys.account().publicKey());
+        CallerNames names = new CallerNames(node, keys.operator().publicKey());
         return List.of(
                 new RegisterMethods(node, reads, keys, calls, names),
-                new IdentityMethods(node, keys.account().publicKey()),
+                new IdentityMethods(node, keys.operator().publicKey()),
                 new VoteMethods(instances, calls, names),
-                new DecisionMethods(instances, calls, keys.account(), reads, gate, names),
+                new DecisionMethods(instances, calls, keys.operator(), reads, gate, names),
                 new StateMethods(node, reads, names),
-                new ValueMethods(reads, keys.account(), calls, names));
+                new ValueMethods(reads, keys.operator(), calls, names));
     }
 
     @Override

@@ -44,7 +44,7 @@ import java.util.concurrent.CompletableFuture;
 final class DecisionMethods {
     private final InstanceCalls instances;
     private final SignedCalls calls;
-    private final Signer account;
+    private final Signer operator;
     private final StateReads reads;
     private final RevealGate gate;
     private final CallerNames names;
@@ -52,13 +52,13 @@ final class DecisionMethods {
     DecisionMethods(
             InstanceCalls instances,
             SignedCalls calls,
-            Signer account,
+            Signer operator,
             StateReads reads,
             RevealGate gate,
             CallerNames names) {
         this.instances = instances;
         this.calls = calls;
-        this.account = account;
+        this.operator = operator;
         this.reads = reads;
         this.gate = gate;
         this.names = names;
@@ -142,7 +142,7 @@ final class DecisionMethods {
         String topic = names.requireTopic(opening.decision());
         var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
         Operation operation = Arguments.valid("instances", () -> new QuorumOperation.OpenDecision(topic, rules));
-        return calls.send(account, operation, done -> done).thenCompose(sent -> changed(topic, sent, call.caller()));
+        return calls.send(operator, operation, done -> done).thenCompose(sent -> changed(topic, sent, call.caller()));
     }
 
     private Electorate electorate(Opening opening) {

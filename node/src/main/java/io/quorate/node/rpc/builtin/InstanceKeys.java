@@ -33,7 +33,7 @@ public final class InstanceKeys {
 
     private final Keystore keystore;
     private final Optional<Passphrase> passphrase;
-    private final Signer account;
+    private final Signer operator;
     private final SignatureScheme scheme;
     private final int limit;
     private final SecureRandom random = new SecureRandom();
@@ -50,24 +50,24 @@ public final class InstanceKeys {
      * Uses a keystore that contains only instance keys.
      *
      * @param passphrase encrypts the keys; empty only on a development chain
-     * @param account the node's operator key
+     * @param operator the node's operator key
      * @param scheme of new keys
      * @param limit maximum number of keys
      * @throws KeystoreException if the keystore cannot be read
      */
     public InstanceKeys(
-            Keystore keystore, Optional<Passphrase> passphrase, Signer account, SignatureScheme scheme, int limit) {
+            Keystore keystore, Optional<Passphrase> passphrase, Signer operator, SignatureScheme scheme, int limit) {
         this.keystore = keystore;
         this.passphrase = passphrase;
-        this.account = account;
+        this.operator = operator;
         this.scheme = scheme;
         this.limit = limit;
         this.stored = new AtomicInteger(keystore.list().size());
     }
 
     /** The node's operator key, for operations that are not signed by an instance. */
-    public Signer account() {
-        return account;
+    public Signer operator() {
+        return operator;
     }
 
     /**

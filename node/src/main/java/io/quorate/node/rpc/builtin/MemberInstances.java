@@ -65,7 +65,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                 .setProof(ByteString.copyFrom(key.proof().toBytes()))
                 .addAllPrefixes(granted);
         return calls.send(
-                keys.account(),
+                keys.operator(),
                 Operation.of(Members.MODULE, call.build()),
                 done -> new Registered(
                         true, name, key.key().address(), Optional.of(done.height()), Optional.of(done.id())));
@@ -74,13 +74,13 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     CompletableFuture<RpcAnswer<Revoked>> revoke(String name) throws RpcException {
         var unused = operatorsMember(name);
         return calls.send(
-                keys.account(), InstanceKeyRules.revoke(name), done -> new Revoked(name, done.height(), done.id()));
+                keys.operator(), InstanceKeyRules.revoke(name), done -> new Revoked(name, done.height(), done.id()));
     }
 
     /** Refuses what the chain would refuse, before a key file is created for it. */
     private Member operatorsMember(String name) throws RpcException {
         Sender operator =
-                new Members(node.blocks().state()).sender(keys.account().publicKey());
+                new Members(node.blocks().state()).sender(keys.operator().publicKey());
         if (!operator.has(Role.OPERATOR)) {
             throw RegisterMethods.refused(
                     MemberFailures.NOT_AN_OPERATOR.code(),

@@ -34,13 +34,13 @@ final class ValueMethods {
             "the key: MEMBER/NAME, or NAME for this node's member; up to 256 bytes of UTF-8 in all";
 
     private final StateReads reads;
-    private final Signer account;
+    private final Signer operator;
     private final SignedCalls calls;
     private final CallerNames names;
 
-    ValueMethods(StateReads reads, Signer account, SignedCalls calls, CallerNames names) {
+    ValueMethods(StateReads reads, Signer operator, SignedCalls calls, CallerNames names) {
         this.reads = reads;
-        this.account = account;
+        this.operator = operator;
         this.calls = calls;
         this.names = names;
     }
@@ -84,7 +84,7 @@ final class ValueMethods {
         var unused = Arguments.valid("key", () -> new KvOperation.DeleteValue(name, Optional.empty()));
         Operation operation = Arguments.valid("value", () -> new KvOperation.PutValue(name, bytes, Optional.empty()));
         return calls.send(
-                account,
+                operator,
                 operation,
                 done -> new Written(
                         name,

@@ -13,7 +13,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -56,7 +56,7 @@ final class RotationMethods {
             throw refused(
                     StakingFailures.ROTATION_PENDING, "a key rotation is already pending until the end of the epoch");
         }
-        ValidatorKeyring keyring = node.votingKeys();
+        ConsensusKeyring keyring = node.votingKeys();
         if (!keyring.holds(keys.current())) {
             throw refused(
                     StakingFailures.NOT_A_VALIDATOR,

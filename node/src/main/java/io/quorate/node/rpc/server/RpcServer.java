@@ -79,10 +79,11 @@ public final class RpcServer implements AutoCloseable {
     public static RpcServer start(RpcConfig config, NodeService node, InstanceKeys keys, Clocks clocks)
             throws IOException {
         Workers workers = new Workers(config.calls().workers(), config.calls().queued(), node.limits());
-        List<RpcMethod> methods = Methods.of(node, keys.account(), new BuiltInRpc(node, keys), workers, config, clocks);
+        List<RpcMethod> methods =
+                Methods.of(node, keys.operator(), new BuiltInRpc(node, keys), workers, config, clocks);
         Feed feed = new Feed(
                 node, config.subscriptions(), clocks.nanos(), node.limits().rate(Resource.SUBSCRIPTION_TIME));
-        CallerNames names = new CallerNames(node, keys.account().publicKey());
+        CallerNames names = new CallerNames(node, keys.operator().publicKey());
         List<RpcMethod> all = Stream.concat(
                         methods.stream(),
                         Stream.of(

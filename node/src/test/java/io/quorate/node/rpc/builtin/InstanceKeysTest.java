@@ -29,7 +29,7 @@ class InstanceKeysTest {
         return new InstanceKeys(
                 Keystore.open(directory),
                 Optional.empty(),
-                DevelopmentKeys.ALICE.account().signer(),
+                DevelopmentKeys.ALICE.operator().signer(),
                 SignatureSchemes.ed25519(),
                 limit);
     }

@@ -23,7 +23,7 @@ class MembersTest {
 
         assertThat(members.ownersOf(
                         Stream.of(DevelopmentKeys.BOB, DevelopmentKeys.EVE)
-                                .map(keys -> keys.validator().publicKey()),
+                                .map(keys -> keys.consensus().publicKey()),
                         List.of(bob, dave, nameless)))
                 .containsExactly(bob);
     }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that choose the signing account: from a node's keystore, or from the public development keys. */
-public final class AccountOptions {
+/** Options that choose a node's operator and consensus keys: from a node's keystore, or from the public development keys. */
+public final class OperatorKeyOptions {
     @Mixin
     private final DevelopmentKeyOptions development = new DevelopmentKeyOptions();
 
@@ -32,22 +32,22 @@ public final class AccountOptions {
     @Option(names = "--no-passphrase", description = "Use unencrypted keys. For development chains only.")
     private boolean withoutPassphrase;
 
-    /** Whether any account was chosen. */
+    /** Whether any keys were chosen. */
     public boolean isGiven() {
         return basePath.isPresent() || development.get().isPresent();
     }
 
-    public Signer account(Terminal terminal, SignatureScheme votes) {
+    public Signer operator(Terminal terminal, SignatureScheme votes) {
         return developmentKeys()
-                .map(keys -> keys.account(votes).signer())
-                .orElseGet(() -> load(KeyPurpose.ACCOUNT.id(), terminal));
+                .map(keys -> keys.operator(votes).signer())
+                .orElseGet(() -> load(KeyPurpose.OPERATOR.id(), terminal));
     }
 
     /** The consensus key. The scheme applies only to development keys. */
-    public Signer validator(Terminal terminal, SignatureScheme votes) {
+    public Signer consensus(Terminal terminal, SignatureScheme votes) {
         return developmentKeys()
-                .map(keys -> keys.validator(votes).signer())
-                .orElseGet(() -> load(KeyPurpose.VALIDATOR.id(), terminal));
+                .map(keys -> keys.consensus(votes).signer())
+                .orElseGet(() -> load(KeyPurpose.CONSENSUS.id(), terminal));
     }
 
     /** The keystore. Fails for development keys, which are in none. */

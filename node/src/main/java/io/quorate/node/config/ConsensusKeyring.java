@@ -23,13 +23,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The validator's keys in the keystore: {@code validator} votes, and {@code validator-next} waits for the epoch whose
- * set names it. Then it replaces {@code validator}, which is kept as {@code validator-old} until the next rotation.
+ * The validator's keys in the keystore: {@code consensus} votes, and {@code consensus-next} waits for the epoch whose
+ * set names it. Then it replaces {@code consensus}, which is kept as {@code validator-old} until the next rotation.
  * Further keys may be at a signer. Thread-safe. See validators.md, Keys.
  */
-public final class ValidatorKeyring implements VotingKeys {
-    private static final String CURRENT = KeyPurpose.VALIDATOR.id();
-    private static final String NEXT = "validator-next";
+public final class ConsensusKeyring implements VotingKeys {
+    private static final String CURRENT = KeyPurpose.CONSENSUS.id();
+    private static final String NEXT = "consensus-next";
     private static final String OLD = "validator-old";
 
     private final Optional<Keystore> keystore;
@@ -48,7 +48,7 @@ public final class ValidatorKeyring implements VotingKeys {
 
     private Optional<PublicKey> next = Optional.empty();
 
-    private ValidatorKeyring(
+    private ConsensusKeyring(
             Optional<Keystore> keystore,
             Optional<Passphrase> passphrase,
             SignatureScheme successor,
@@ -61,8 +61,8 @@ public final class ValidatorKeyring implements VotingKeys {
     }
 
     /** The keyring of a node that votes with a development key, or with none. */
-    public static ValidatorKeyring fixed(Optional<KeyEntry> key) {
-        return new ValidatorKeyring(
+    public static ConsensusKeyring fixed(Optional<KeyEntry> key) {
+        return new ConsensusKeyring(
                 Optional.empty(),
                 Optional.empty(),
                 SignatureSchemes.ed25519(),
@@ -74,7 +74,7 @@ public final class ValidatorKeyring implements VotingKeys {
      *
      * @param votes the chain's schemes. A rotation generates a key of the last one
      */
-    static ValidatorKeyring open(
+    static ConsensusKeyring open(
             Keystore keystore, Optional<Passphrase> passphrase, KeyEntry current, SignatureScheme votes) {
         SignatureScheme successor = votes.newest();
         List<Signer> held = new ArrayList<>(List.of(current.signer()));
@@ -82,7 +82,7 @@ public final class ValidatorKeyring implements VotingKeys {
         next.ifPresent(held::add);
         // After a power failure, the chain may have to end the old key's last epoch again.
         keystore.load(OLD, passphrase).map(KeyEntry::signer).ifPresent(held::add);
-        ValidatorKeyring keyring = new ValidatorKeyring(Optional.of(keystore), passphrase, successor, held);
+        ConsensusKeyring keyring = new ConsensusKeyring(Optional.of(keystore), passphrase, successor, held);
         keyring.next = next.map(Signer::publicKey);
         return keyring;
     }
@@ -149,7 +149,7 @@ public final class ValidatorKeyring implements VotingKeys {
             return Optional.empty();
         }
         Signer generated = keystore.get()
-                .loadOrGenerate(NEXT, KeyPurpose.VALIDATOR, successor, passphrase)
+                .loadOrGenerate(NEXT, KeyPurpose.CONSENSUS, successor, passphrase)
                 .signer();
         if (!holds(generated.publicKey())) {
             List<Signer> more = new ArrayList<>(local);

@@ -44,24 +44,24 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Signs transactions locally with an account's key and submits them through a node. The node never sees the key. */
-public record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<ReceiptTrust> verifier) {
+/** Signs transactions locally with the caller's key and submits them through a node. The node never sees the key. */
+public record SigningClient(RpcClient client, Signer signer, ChainId chain, Optional<ReceiptTrust> verifier) {
     private static final Duration TRANSACTION_LIFETIME = Duration.ofMinutes(2);
     private static final Duration FINALITY_TIMEOUT = Duration.ofSeconds(10);
 
     /** Creates a client that signs for whatever chain the node says it is on, and trusts the node's results. */
-    public AccountClient(RpcClient client, Signer account) throws InterruptedException {
-        this(client, account, client.typed("system.get_state", QuorateClient::chain), Optional.empty());
+    public SigningClient(RpcClient client, Signer signer) throws InterruptedException {
+        this(client, signer, client.typed("system.get_state", QuorateClient::chain), Optional.empty());
     }
 
     /** Creates a client for a known chain. Accepts only results that are proven by receipts. */
-    static AccountClient of(RpcClient client, Signer account, ReceiptTrust trust) throws InterruptedException {
+    static SigningClient of(RpcClient client, Signer signer, ReceiptTrust trust) throws InterruptedException {
         if (trust.trusted().isPresent()) {
             // Any receipt shows whether the node can prove from that block, before a transaction is sent.
             var unused =
                     client.typed("chain.receipt", node -> trust.prove(node, new About.Key("any/key"), "its state"));
         }
-        return new AccountClient(client, account, trust.genesis().chain(), Optional.of(trust));
+        return new SigningClient(client, signer, trust.genesis().chain(), Optional.of(trust));
     }
 
     /**
@@ -110,11 +110,11 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     }
 
     /**
-     * The namespace of the account's member. With a known genesis it is proven: a node that named another member could
+     * The namespace of the signer's member. With a known genesis it is proven: a node that named another member could
      * redirect a vote to that member's topic of the same name.
      */
     public CallerNamespace namespace() throws InterruptedException {
-        PublicKey key = account.publicKey().address();
+        PublicKey key = signer.publicKey().address();
         if (verifier.isEmpty()) {
             return CallerNamespace.of(
                     client.call("system.identity", Json.object().put("publicKey", key.toHex()), Identity.class));
@@ -125,7 +125,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     }
 
     /**
-     * With a known genesis, proves that the account's key was registered for a member's instance.
+     * With a known genesis, proves that the signer's key was registered for a member's instance.
      *
      * @throws OperatorException if it was not
      */
@@ -140,7 +140,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     }
 
     private Optional<MembersProto.Key> provenKey(ReceiptTrust trust) throws InterruptedException {
-        String key = account.publicKey().address().toHex();
+        String key = signer.publicKey().address().toHex();
         About entry = new About.TableEntry(Members.KEYS, key);
         Outcome.Proven proven =
                 client.typed("chain.receipt", node -> trust.prove(node, entry, "the member of key " + key));
@@ -196,7 +196,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
         return client.typed("tx.submit", node -> {
             TransactionBuilder builder = new TransactionBuilder(chain, node.expiry(TRANSACTION_LIFETIME));
             List.of(operations).forEach(builder::add);
-            Transaction transaction = OperatorException.check("", () -> builder.sign(account));
+            Transaction transaction = OperatorException.check("", () -> builder.sign(signer));
             Submission.Final answer = finalized(node, transaction);
             Height height = answer.height();
             TransactionResult result = answer.result();

@@ -17,17 +17,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** validators.md, Keys. */
-class ValidatorKeyringTest {
+class ConsensusKeyringTest {
     @TempDir
     private Path directory = Path.of("");
 
     /** The keyring of a node that starts. */
-    private ValidatorKeyring open() {
+    private ConsensusKeyring open() {
         Keystore keystore = Keystore.open(directory);
-        return ValidatorKeyring.open(
+        return ConsensusKeyring.open(
                 keystore,
                 Optional.empty(),
-                keystore.loadOrGenerate(KeyPurpose.VALIDATOR.id(), KeyPurpose.VALIDATOR, Optional.empty()),
+                keystore.loadOrGenerate(KeyPurpose.CONSENSUS.id(), KeyPurpose.CONSENSUS, Optional.empty()),
                 SignatureSchemes.byId("ed25519,ml-dsa-65").orElseThrow());
     }
 
@@ -41,7 +41,7 @@ class ValidatorKeyringTest {
 
     @Test
     void theSetNamesTheKeyThatVotes() {
-        ValidatorKeyring keyring = open();
+        ConsensusKeyring keyring = open();
         PublicKey first = keyring.active().orElseThrow();
 
         PublicKey next = key(keyring.next());
@@ -66,7 +66,7 @@ class ValidatorKeyringTest {
         // The epoch began while the node was down.
         assertThat(open().begin(naming(next))).isTrue();
 
-        ValidatorKeyring later = open();
+        ConsensusKeyring later = open();
         assertThat(later.active().orElseThrow()).isEqualTo(next);
         assertThat(later.in(naming(first)).orElseThrow())
                 .as("after a power failure")

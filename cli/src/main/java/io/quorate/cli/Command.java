@@ -4,13 +4,9 @@ import io.quorate.cli.audit.ForensicsCommand;
 import io.quorate.cli.audit.ReceiptCommand;
 import io.quorate.cli.audit.VerifyCommand;
 import io.quorate.cli.bench.BenchCommand;
-import io.quorate.cli.decisions.CommitCommand;
 import io.quorate.cli.decisions.DecisionCommand;
 import io.quorate.cli.decisions.GateCommand;
-import io.quorate.cli.decisions.OpenCommand;
-import io.quorate.cli.decisions.RegisterCommand;
-import io.quorate.cli.decisions.RevealCommand;
-import io.quorate.cli.decisions.RevokeCommand;
+import io.quorate.cli.decisions.InstanceCommand;
 import io.quorate.cli.decisions.VoteCommand;
 import io.quorate.cli.devnet.DevnetCommand;
 import io.quorate.cli.genesis.GenesisCommand;
@@ -46,42 +42,71 @@ import java.util.stream.Stream;
 
 /** All commands. The class of a command is loaded only when it is needed, which keeps start-up fast. */
 enum Command {
-    NODE,
-    DEVNET,
-    STATUS,
-    TOP,
-    PEERS,
-    DIAGNOSE,
-    REGISTER,
-    REVOKE,
-    OPEN,
-    VOTE,
-    COMMIT,
-    REVEAL,
-    DECISION,
-    GATE,
-    KV,
-    CALL,
-    QUERY,
-    SEND,
-    TX,
-    RECEIPT,
-    VERIFY,
-    MEMBER,
-    PROPOSAL,
-    VALIDATOR,
-    KEY,
-    SIGNER,
-    TOKEN,
-    GENESIS,
-    TESTNET,
-    SNAPSHOT,
-    RESTART,
-    FORENSICS,
-    INSPECT,
-    BENCH,
-    SIMULATE,
-    REPLAY;
+    NODE(Group.NODE),
+    DEVNET(Group.NODE),
+    STATUS(Group.NODE),
+    TOP(Group.NODE),
+    DIAGNOSE(Group.NODE),
+    PEERS(Group.NODE),
+    TOKEN(Group.NODE),
+    INSTANCE(Group.DECISIONS),
+    DECISION(Group.DECISIONS),
+    VOTE(Group.DECISIONS),
+    GATE(Group.DECISIONS),
+    RECEIPT(Group.DECISIONS),
+    VERIFY(Group.DECISIONS),
+    KV(Group.MODULES),
+    CALL(Group.MODULES),
+    QUERY(Group.MODULES),
+    SEND(Group.MODULES),
+    TX(Group.MODULES),
+    GENESIS(Group.NETWORK),
+    TESTNET(Group.NETWORK),
+    MEMBER(Group.NETWORK),
+    PROPOSAL(Group.NETWORK),
+    VALIDATOR(Group.NETWORK),
+    KEY(Group.KEYS),
+    SIGNER(Group.KEYS),
+    SNAPSHOT(Group.RECOVERY),
+    INSPECT(Group.RECOVERY),
+    FORENSICS(Group.RECOVERY),
+    RESTART(Group.RECOVERY),
+    BENCH(Group.TESTING),
+    SIMULATE(Group.TESTING),
+    REPLAY(Group.TESTING);
+
+    /** The sections of {@code quorate --help}, in their order there. */
+    enum Group {
+        NODE("Run and monitor a node"),
+        DECISIONS("Decide and prove"),
+        MODULES("Store data and call modules"),
+        NETWORK("Found and govern a network"),
+        KEYS("Manage keys"),
+        RECOVERY("Back up and recover"),
+        TESTING("Test");
+
+        private final String heading;
+
+        Group(String heading) {
+            this.heading = heading;
+        }
+
+        String heading() {
+            return heading;
+        }
+
+        List<Command> commands() {
+            return Stream.of(Command.values())
+                    .filter(command -> command.group == this)
+                    .toList();
+        }
+    }
+
+    private final Group group;
+
+    Command(Group group) {
+        this.group = group;
+    }
 
     record Context(Terminal terminal, NodeRunner runner) {}
 
@@ -91,7 +116,7 @@ enum Command {
 
     /** Whether the command creates and verifies so few signatures that loading a native library would take longer. */
     boolean usesFewSignatures() {
-        return EnumSet.of(REGISTER, OPEN, VOTE, COMMIT, REVEAL, KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY, GENESIS)
+        return EnumSet.of(INSTANCE, DECISION, VOTE, KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY, GENESIS)
                 .contains(this);
     }
 
@@ -105,13 +130,9 @@ enum Command {
             case TOP -> new TopCommand(terminal);
             case PEERS -> new PeersCommand(terminal);
             case DIAGNOSE -> new DiagnoseCommand(terminal);
-            case REGISTER -> new RegisterCommand(terminal);
-            case REVOKE -> new RevokeCommand(terminal);
-            case OPEN -> new OpenCommand(terminal);
+            case INSTANCE -> new InstanceCommand(terminal).specification();
+            case DECISION -> new DecisionCommand(terminal).specification();
             case VOTE -> new VoteCommand(terminal);
-            case COMMIT -> new CommitCommand(terminal);
-            case REVEAL -> new RevealCommand(terminal);
-            case DECISION -> new DecisionCommand(terminal);
             case GATE -> new GateCommand(terminal);
             case KV -> new KvCommand(terminal);
             case CALL -> new CallCommand(terminal);

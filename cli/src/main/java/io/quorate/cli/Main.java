@@ -76,7 +76,7 @@ public final class Main {
         boolean isKeyCommand = args[0].equals("key");
         Thread thread = new Thread(
                 () -> {
-                    if (isKeyCommand || words.contains("--key")) {
+                    if (isKeyCommand || words.contains("--key-file")) {
                         var unused = System.getLogger(Main.class.getName());
                     }
                     if (!isKeyCommand || words.contains("--json")) {
@@ -211,13 +211,16 @@ public final class Main {
         terminal.print("");
         terminal.print("Quorate is a Byzantine fault-tolerant validator node: validators that do not trust each other");
         terminal.print("agree on decisions with sub-second finality.");
-        terminal.print("");
-        for (Command command : Command.values()) {
-            String[] header = commandLine(command, context)
-                    .getCommandSpec()
-                    .usageMessage()
-                    .header();
-            terminal.printf("  %-10s %s", command.id(), header.length == 0 ? "" : header[0]);
+        for (Command.Group group : Command.Group.values()) {
+            terminal.print("");
+            terminal.print(group.heading() + ":");
+            for (Command command : group.commands()) {
+                String[] header = commandLine(command, context)
+                        .getCommandSpec()
+                        .usageMessage()
+                        .header();
+                terminal.printf("  %-10s %s", command.id(), header[0]);
+            }
         }
         terminal.print("");
         terminal.print("Examples:");

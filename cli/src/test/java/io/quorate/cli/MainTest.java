@@ -48,7 +48,7 @@ class MainTest {
         --port abc                         | --port: "abc" is not a port: give a number from 0 to 65535
         --port                             | node: missing required parameter for option '--port' (PORT) (see quorate node --help)
         vote --instance a --decison x --value y | vote: unknown option --decison; did you mean --decision? (see quorate vote --help)
-        member prove-key --key k.json --role node --member m | member prove-key: missing required option: '--out=FILE' (see quorate member prove-key --help)
+        member prove-key --key-file k.json --role node --member m | member prove-key: missing required option: '--out=FILE' (see quorate member prove-key --help)
         key inspct                         | key: unknown subcommand "inspct"; did you mean "inspect"? (see quorate key --help)
         key inspect                        | key inspect: specify either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie
         genesis show locl                  | there is no chain "locl"; did you mean "local"? (or give the path of a genesis file)
@@ -61,8 +61,8 @@ class MainTest {
         receipt --key a --protobuf         | --protobuf requires --out FILE: the output is binary
         verify no-such-file --chain dev    | no such file: no-such-file
         verify x --chain dev --trusted 5   | --trusted 5: a pinned block is HEIGHT:ID, a number and 64 hexadecimal digits
-        kv put a b --chain dev             | --trusted, --chain and --passphrase-file require --key FILE
-        kv put a b --key none.json         | --key none.json: no such key file (the name must end in .json)
+        kv put a b --chain dev             | --trusted, --chain and --passphrase-file require --key-file FILE
+        kv put a b --key-file none.json         | --key-file none.json: no such key file (the name must end in .json)
         devnet --validators 0              | --validators 0: must be between 1 and 50
         """)
     void aWrongOptionIsReportedInOneLineWithTheFix(String line, String message) {

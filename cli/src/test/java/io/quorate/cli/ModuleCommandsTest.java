@@ -55,7 +55,7 @@ class ModuleCommandsTest {
                 .map(word -> switch (word) {
                     case "RPC" -> "--rpc=" + counter.url();
                     case "CHAIN" -> "--chain=" + counter.genesisFile();
-                    case "KEY" -> "--key=" + directory.resolve("keystore/me.json");
+                    case "KEY" -> "--key-file=" + directory.resolve("keystore/me.json");
                     default -> word.replace('\'', '"').replace("DIR", directory.toString());
                 })
                 .toArray(String[]::new);
@@ -142,7 +142,7 @@ class ModuleCommandsTest {
 
     @Test
     void eachMachineOfATestnetHasTheJar() throws IOException {
-        output("testnet --validators 1 --module DIR/counter.jar --module-settings counter=5 --output DIR/net");
+        output("testnet --validators 1 --module DIR/counter.jar --module-settings counter=5 --out DIR/net");
 
         Path machine = directory.resolve("net/validator-1");
         Map<String, String> chain =
@@ -169,7 +169,7 @@ class ModuleCommandsTest {
     void noChainIsWrittenWithAWrongModuleOrSetting(String options, String reason) {
         assertThat(error("genesis new --development 1 --out DIR/out " + options))
                 .contains(reason);
-        assertThat(error("testnet --validators 1 --output DIR/out " + options)).contains(reason);
+        assertThat(error("testnet --validators 1 --out DIR/out " + options)).contains(reason);
         assertThat(directory.resolve("out")).doesNotExist();
     }
 

@@ -64,8 +64,8 @@ class NamesCommandsTest {
         return CommandResult.of(Stream.concat(Stream.of(line.split(" ")), Stream.of("--rpc=" + node.url()))
                 .map(word -> switch (word) {
                     case "CHAIN" -> "--chain=" + node.genesisFile();
-                    case "KEY" -> "--key=" + directory.resolve("keystore/me.json");
-                    case "NEXT" -> "--key=" + directory.resolve("keystore/next.json");
+                    case "KEY" -> "--key-file=" + directory.resolve("keystore/me.json");
+                    case "NEXT" -> "--key-file=" + directory.resolve("keystore/next.json");
                     default -> word.replace('\'', '"').replace("DIR", directory.toString());
                 })
                 .toArray(String[]::new));
@@ -86,21 +86,21 @@ class NamesCommandsTest {
 
     @Test
     void theNodeCompletesNamesWithItsMemberAndReceiptsHoldTheFullOnes() throws IOException {
-        assertThat(output("register ann")).startsWith("registered alice/ann in block");
-        assertThat(output("register alice/ann")).startsWith("registered alice/ann earlier");
-        assertThat(output("open lunch --instances ann"))
+        assertThat(output("instance register ann")).startsWith("registered alice/ann in block");
+        assertThat(output("instance register alice/ann")).startsWith("registered alice/ann earlier");
+        assertThat(output("decision open lunch --instances ann"))
                 .contains("\"alice/lunch\"", "alice/ann", "by member \"alice\"");
         assertThat(output("vote --instance ann --decision lunch --value soup")).contains("decided: \"soup\"");
-        assertThat(output("decision lunch")).isEqualTo(output("decision alice/lunch"));
+        assertThat(output("decision show lunch")).isEqualTo(output("decision show alice/lunch"));
         assertThat(output("kv put colour blue")).startsWith("created \"alice/colour\"");
         assertThat(output("kv get colour")).isEqualTo("blue\n");
         assertThat(output("receipt --decision lunch")).contains("\"alice/lunch\"");
         assertThat(output("receipt --key colour")).contains("\"alice/colour\"");
         assertThat(output("query quorum {'instance':'alice/ann'}")).contains("alice/ann", "account");
 
-        assertThat(error("register bob/ann")).contains("FOREIGN_NAME");
+        assertThat(error("instance register bob/ann")).contains("FOREIGN_NAME");
         assertThat(error("kv put bob/colour red")).contains("NOT_OWNER", "namespace");
-        assertThat(error("open bob/lunch --instances ann")).contains("NOT_OWNER", "namespace");
+        assertThat(error("decision open bob/lunch --instances ann")).contains("NOT_OWNER", "namespace");
     }
 
     @Test
@@ -108,11 +108,11 @@ class NamesCommandsTest {
         Files.writeString(directory.resolve("policy.json"), """
                 {"chain": "%s", "electors": ["alice/qa", "alice/security"], "quorum": "majority"}""".formatted(
                         GenesisFormat.read(node.genesisFile()).chain().hash()));
-        output("register qa");
-        output("register security");
-        output("register builder --prefix build- KEY");
+        output("instance register qa");
+        output("instance register security");
+        output("instance register builder --prefix build- KEY");
         output("vote --instance builder --decision build-1 --value yes --total-instances 1 KEY");
-        output("open build-2 --policy DIR/policy.json");
+        output("decision open build-2 --policy DIR/policy.json");
         output("vote --instance qa --decision build-2 --value yes");
         output("vote --instance security --decision build-2 --value yes");
         String gate = "gate --expect yes --policy DIR/policy.json CHAIN ";
@@ -133,13 +133,13 @@ class NamesCommandsTest {
 
         assertThat(error("send DIR/forgery.json KEY")).contains("UNKNOWN_SENDER");
         assertThat(error("send DIR/forgery.json KEY CHAIN")).contains("UNKNOWN_SENDER");
-        assertThat(error("decision release-7")).contains("no decision \"alice/release-7\"");
+        assertThat(error("decision show release-7")).contains("no decision \"alice/release-7\"");
     }
 
     @ParameterizedTest
     @CsvSource({"ci-1, KEY", "ci-2, KEY CHAIN"})
     void anOwnKeyWritesUnderItsPrefixesOnly(String name, String key) throws IOException {
-        output("register " + name + " --prefix " + name + ". " + key);
+        output("instance register " + name + " --prefix " + name + ". " + key);
         Files.writeString(
                 directory.resolve("put.json"),
                 "{\"operation\": \"putValue\", \"key\": \"" + name + ".b\", \"value\": \"v\"}");
@@ -148,7 +148,7 @@ class NamesCommandsTest {
         assertThat(output("send DIR/put.json " + key)).contains("\"alice/" + name + ".b\"");
         assertThat(output("call kv {'delete':{'key':'alice/" + name + ".b'}} " + key))
                 .contains("deleted");
-        assertThat(output("open " + name + ".build --instances " + name + " " + key))
+        assertThat(output("decision open " + name + ".build --instances " + name + " " + key))
                 .contains("\"alice/" + name + ".build\"");
         assertThat(output("vote --instance " + name + " --decision " + name + ".build --value ok " + key))
                 .contains("decided");
@@ -157,31 +157,32 @@ class NamesCommandsTest {
         assertThat(error(
                         "vote --instance " + name + " --decision release-8 --value approve --total-instances 1 " + key))
                 .contains("NO_SUCH_DECISION", "may not open");
-        assertThat(error("register " + name + " --prefix release- " + key)).contains("other prefixes");
+        assertThat(error("instance register " + name + " --prefix release- " + key))
+                .contains("other prefixes");
         assertThat(error("vote --instance " + name + " --decision any --value v"))
                 .contains("its key is not on this node");
     }
 
     @Test
     void anInstanceGetsNewKeysAndIsRevokedButKeepsItsVote() {
-        output("register ben --prefix ben- KEY");
-        output("register cleo");
-        output("open budget --instances ben,cleo");
+        output("instance register ben --prefix ben- KEY");
+        output("instance register cleo");
+        output("decision open budget --instances ben,cleo");
         String vote = "vote --instance ben --decision budget --value yes";
         output(vote + " KEY");
 
-        assertThat(error("register ben NEXT")).contains("INSTANCE_TAKEN", "--new-key");
-        output("register ben --new-key NEXT");
+        assertThat(error("instance register ben NEXT")).contains("INSTANCE_TAKEN", "--new-key");
+        output("instance register ben --new-key NEXT");
         assertThat(error(vote + " KEY")).contains("KEY_REVOKED");
         assertThat(error(vote + " NEXT")).contains("ALREADY_VOTED");
         output("kv put ben-kept yes NEXT");
 
-        output("register ben --new-key");
-        output("register ben --new-key");
+        output("instance register ben --new-key");
+        output("instance register ben --new-key");
         assertThat(error(vote)).contains("ALREADY_VOTED");
-        assertThat(output("revoke ben")).startsWith("revoked alice/ben in block");
+        assertThat(output("instance revoke ben")).startsWith("revoked alice/ben in block");
         assertThat(error(vote)).contains("is revoked");
-        assertThat(error("register ben")).contains("is revoked", "--new-key");
+        assertThat(error("instance register ben")).contains("is revoked", "--new-key");
         assertThat(output("vote --instance cleo --decision budget --value yes")).contains("decided: \"yes\"");
     }
 
@@ -192,7 +193,7 @@ class NamesCommandsTest {
             CommandResult proved = CommandResult.of(
                     "member",
                     "prove-key",
-                    "--key=" + directory.resolve("keystore/me.json"),
+                    "--key-file=" + directory.resolve("keystore/me.json"),
                     "--role=instance",
                     "--member=" + member,
                     "--owner=" + owner,
@@ -200,35 +201,36 @@ class NamesCommandsTest {
             assertThat(proved.status()).as(proved.err()).isZero();
         }
 
-        assertThat(error("register fay --proof DIR/bob.json")).contains("the proof is for member bob");
-        assertThat(output("register fay --prefix fay- --proof DIR/alice.json")).startsWith("registered alice/fay");
+        assertThat(error("instance register fay --proof DIR/bob.json")).contains("the proof is for member bob");
+        assertThat(output("instance register fay --prefix fay- --proof DIR/alice.json"))
+                .startsWith("registered alice/fay");
         assertThat(output("kv put fay-1 v KEY")).contains("\"alice/fay-1\"");
     }
 
     @Test
     void aSecretBallotCommitsToTheFullNames() throws Exception {
-        output("register dan");
-        output("register eve KEY");
+        output("instance register dan");
+        output("instance register eve KEY");
         Instant deadline = Instant.now().plus(Duration.ofHours(1));
-        output("open chair --instances dan,eve --secret --commits-until " + deadline + " --reveals-until 2h");
+        output("decision open chair --instances dan,eve --secret --commits-until " + deadline + " --reveals-until 2h");
         String ballot = " --decision chair --ballots DIR/ballots";
 
-        assertThat(output("commit --instance dan --value red" + ballot))
+        assertThat(output("decision commit --instance dan --value red" + ballot))
                 .contains("--instance alice/dan --decision alice/chair");
-        assertThat(output("commit --instance eve --value red KEY CHAIN" + ballot))
+        assertThat(output("decision commit --instance eve --value red KEY CHAIN" + ballot))
                 .contains("--instance alice/eve --decision alice/chair");
         // The saved ballot is found under either name.
-        assertThat(error("reveal --instance dan" + ballot)).contains("TOO_EARLY");
-        assertThat(error("reveal --instance alice/eve KEY" + ballot)).contains("TOO_EARLY");
+        assertThat(error("decision reveal --instance dan" + ballot)).contains("TOO_EARLY");
+        assertThat(error("decision reveal --instance alice/eve KEY" + ballot)).contains("TOO_EARLY");
     }
 
     @Test
     void benchNeedsAKeyThatMayWrite() {
         String bench = "bench --duration 2s --warmup 0s --clients 2 --json";
-        output("register load --prefix load/ KEY");
-        output("register idle NEXT");
+        output("instance register load --prefix load/ KEY");
+        output("instance register idle NEXT");
 
-        assertThat(error(bench)).contains("only members write", "--key");
+        assertThat(error(bench)).contains("only members write", "--key-file");
         assertThat(error(bench + " NEXT")).contains("may not write", "--prefix");
         JsonNode report = Json.read(output(bench + " KEY").getBytes(StandardCharsets.UTF_8));
         assertThat(report.path("errors")).isEmpty();

@@ -171,7 +171,7 @@ class TrustedBlockTest {
     @Test
     void theOptionIsNeverIgnored() {
         assertThat(run(2, "gate topic --expect yes --trusted " + honest)).contains("requires --chain");
-        assertThat(run(2, "kv put key value --trusted " + honest)).contains("require --key");
+        assertThat(run(2, "kv put key value --trusted " + honest)).contains("require --key-file");
     }
 
     /** A store of empty blocks, in which the founder has handed over to another set with block 1. */

@@ -25,7 +25,7 @@ class ComposeFileTest {
     @BeforeAll
     static void generate(@TempDir Path directory) {
         Path net = directory.resolve("net");
-        CommandResult result = CommandResult.of("testnet", "--validators", "4", "--output", net.toString());
+        CommandResult result = CommandResult.of("testnet", "--validators", "4", "--out", net.toString());
         assertThat(result.status()).as(result.toString()).isZero();
         generated = net.resolve("compose.yaml");
     }

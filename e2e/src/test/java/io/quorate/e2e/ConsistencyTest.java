@@ -90,7 +90,7 @@ class ConsistencyTest {
             start(member);
         }
         awaitAll();
-        succeed("register voter", bob);
+        succeed("instance register voter", bob);
         succeed("kv put bob/colour old", bob);
         awaitAll();
 

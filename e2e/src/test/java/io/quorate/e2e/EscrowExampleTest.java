@@ -51,7 +51,7 @@ class EscrowExampleTest {
         dave = new MemberProcess(cluster, "dave");
         dave.start();
 
-        run(documented("quorate register"));
+        run(documented("quorate instance register"));
         faultsFailTheirTransactionsOnly();
         restartAllAndRestoreDaveFromASnapshot();
 

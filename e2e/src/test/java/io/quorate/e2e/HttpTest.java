@@ -311,6 +311,7 @@ class HttpTest {
         Assumptions.assumeTrue(ListenTest.hasIp6(), "this machine has no ::1");
 
         CommandResult result = CommandResult.of(
+                "instance",
                 "register",
                 "by-ipv6",
                 "--rpc",

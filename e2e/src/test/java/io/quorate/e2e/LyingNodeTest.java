@@ -104,7 +104,7 @@ class LyingNodeTest {
     private CommandResult runSigned(String chain, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of(
-                "--key",
+                "--key-file",
                 directory.resolve("keystore/me.json").toString(),
                 "--rpc",
                 byzantine().url()));
@@ -153,7 +153,7 @@ class LyingNodeTest {
     @Test
     void aFailureReportedAsSuccessIsDetected() {
         String instance = name("instance");
-        succeeds("register", instance);
+        succeeds("instance", "register", instance);
         String[] vote = {"vote", "--instance", instance, "--decision", name("topic"), "--value", "yes"};
         succeeds(vote);
         byzantine().change("tx.submit", result -> {
@@ -185,7 +185,7 @@ class LyingNodeTest {
     void anInventedResultOpensNoGate() {
         String instance = name("instance");
         String topic = name("topic");
-        succeeds("register", instance);
+        succeeds("instance", "register", instance);
         succeeds("vote", "--instance", instance, "--decision", topic, "--value", "no", "--total-instances", "2");
         ObjectNode invented = Json.object();
         invented.putObject("decision").put("status", "DECIDED").put("result", "yes");
@@ -219,8 +219,8 @@ class LyingNodeTest {
         String own = name("own");
         String topic = name("topic");
         Path policy = policy("real-approver");
-        succeeds("register", own);
-        succeeds("open", topic, "--instances", own);
+        succeeds("instance", "register", own);
+        succeeds("decision", "open", topic, "--instances", own);
         assertThat(gate(topic, "--policy", policy.toString()).status())
                 .as("it does not wait for the end")
                 .isEqualTo(1);
@@ -249,8 +249,8 @@ class LyingNodeTest {
         String topic = name("topic");
         String policy = policy(instance).toString();
         String receipt = directory.resolve(topic + ".json").toString();
-        succeeds("register", instance);
-        succeeds("open", topic, "--policy", policy);
+        succeeds("instance", "register", instance);
+        succeeds("decision", "open", topic, "--policy", policy);
         assertThat(gate(topic, "--policy", policy).status()).as("still open").isEqualTo(3);
         succeeds("vote", "--instance", instance, "--decision", topic, "--value", "yes");
         String key = new Rpc(cluster.node("alice"))
@@ -440,7 +440,7 @@ class LyingNodeTest {
     @Test
     void aForgedOrOutdatedDecisionIsNotShown() throws Exception {
         String instance = name("instance");
-        succeeds("register", instance);
+        succeeds("instance", "register", instance);
         byzantine().change("system.get_state", result -> {
             in(result, "/decision")
                     .put("result", "forged")
@@ -450,12 +450,22 @@ class LyingNodeTest {
         });
         String topic = name("topic");
         String opened = succeeds(
-                "open", topic, "--secret", "--total-instances", "1", "--commits-until", "30m", "--reveals-until", "1h");
+                "decision",
+                "open",
+                topic,
+                "--secret",
+                "--total-instances",
+                "1",
+                "--commits-until",
+                "30m",
+                "--reveals-until",
+                "1h");
         assertThat(opened).contains("COMMITTING").doesNotContain("forged");
         JsonNode old = byzantine().honestAnswer("chain.receipt").path("result");
         assertThat(old.at("/claim/kind").asText()).isEqualTo("decision");
 
         String[] commit = {
+            "decision",
             "commit",
             "--instance",
             instance,
@@ -491,7 +501,7 @@ class LyingNodeTest {
             byzantine().change("chain.head", head -> head.putRawValue("timeMillis", new RawValue(time)));
             for (String[] words : List.of(
                     new String[] {"kv", "put", name("key"), "v"},
-                    new String[] {"open", name("topic"), "--until", "1h"})) {
+                    new String[] {"decision", "open", name("topic"), "--until", "1h"})) {
                 assertThat(refused(runVerified(words))).as(time).contains("time");
             }
         }

@@ -22,7 +22,7 @@ class OperatorTest {
             machine.start(Map.of());
             Rpc client = machine.client();
             client.awaitStatus("/ready", 200);
-            String register = "quorate register mine --rpc " + client.url();
+            String register = "quorate instance register mine --rpc " + client.url();
             Programs.Ran own = shell.run(register);
             assertThat(own.status()).as(own.toString()).isZero();
             assertThat(own.out()).contains("registered validator-1/mine");

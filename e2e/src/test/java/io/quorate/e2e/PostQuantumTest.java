@@ -136,7 +136,13 @@ class PostQuantumTest {
                 .path("publicKey")
                 .asText();
         assertThat(address).hasSize(2 * PublicKey.ADDRESS_BYTES);
-        assertThat(run("register", "own", "--key=" + own.resolve("keystore/instance.json"), "--rpc=" + url, "--json"))
+        assertThat(run(
+                        "instance",
+                        "register",
+                        "own",
+                        "--key-file=" + own.resolve("keystore/instance.json"),
+                        "--rpc=" + url,
+                        "--json"))
                 .contains(address);
         assertThat(run("proposal", "new", "--set-stake=alice=1", "--bob", "--scheme=" + scheme, "--rpc=" + url))
                 .contains("approved: bob");

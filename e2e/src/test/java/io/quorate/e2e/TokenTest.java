@@ -67,8 +67,8 @@ class TokenTest {
                         behindAProxy().setting("rpc-hosts", "node.example.org").start();
                 Nginx nginx = Nginx.start(directory, authority.issue("EC"), port)) {
             String operator = " --rpc " + cluster.node("alice").rpcUrl();
-            succeed("register ci" + operator);
-            succeed("register security" + operator);
+            succeed("instance register ci" + operator);
+            succeed("instance register security" + operator);
             succeed("token create ci --scope vote:ci --out " + token + operator);
             Path unused = directory.resolve("unused.token");
             assertThat(fail(1, "token create ci --scope read --out " + unused + operator))

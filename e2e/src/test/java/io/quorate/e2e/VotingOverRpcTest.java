@@ -112,14 +112,14 @@ class VotingOverRpcTest {
     @Execution(ExecutionMode.CONCURRENT)
     void clientsVerifyFromTheTrustedBlock(@TempDir Path keys) throws Exception {
         Keystore.open(keys).store("own", DevelopmentKeys.FERDIE.operator(), Optional.empty());
-        succeeds("register pinning");
+        succeeds("instance register pinning");
         succeeds("vote --instance pinning --decision pinned --value yes --total-instances 1");
         JsonNode head = new Rpc(cluster.node("alice")).result("chain.head", Map.of());
         String height = " --trusted " + head.path("height").asText() + ":";
         String right = height + head.path("id").asText();
         String forked = height + head.path("parentId").asText();
         String gate = "gate pinned --any-rules --expect yes --chain dev";
-        String put = "kv put pinned value --chain dev --key " + keys.resolve("own.json");
+        String put = "kv put pinned value --chain dev --key-file " + keys.resolve("own.json");
 
         assertThat(succeeds(gate + right)).contains("(proven from the trusted block ");
         assertThat(run(gate + forked).status()).isEqualTo(4);
@@ -145,10 +145,10 @@ class VotingOverRpcTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void aCommitmentNeverChangesAndItsNonceIsNeverShown() throws Exception {
-        succeeds("register kept");
-        succeeds("open sealed --secret --total-instances 2 --commits-until 30m --reveals-until 1h");
+        succeeds("instance register kept");
+        succeeds("decision open sealed --secret --total-instances 2 --commits-until 30m --reveals-until 1h");
         String ballot = " --instance kept --decision sealed --ballots " + file("mine");
-        String out = succeeds("commit --json --value red" + ballot);
+        String out = succeeds("decision commit --json --value red" + ballot);
         Path file;
         try (Stream<Path> files = Files.list(file("mine"))) {
             file = files.findFirst().orElseThrow();
@@ -161,17 +161,17 @@ class VotingOverRpcTest {
                 .isEqualTo(1);
 
         // The same commitment again is refused, because it is already on the chain.
-        assertThat(fails("commit --json --value red" + ballot)).contains("ALREADY_VOTED");
-        assertThat(fails("commit --json --value blue" + ballot))
+        assertThat(fails("decision commit --json --value red" + ballot)).contains("ALREADY_VOTED");
+        assertThat(fails("decision commit --json --value blue" + ballot))
                 .contains("a different value")
                 .contains("cannot be changed");
         assertThat(Rpc.JSON.readTree(Files.readString(file))).isEqualTo(kept);
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        assertThat(fails("reveal" + ballot)).contains("open to others");
+        assertThat(fails("decision reveal" + ballot)).contains("open to others");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        assertThat(fails("reveal" + ballot)).contains("TOO_EARLY").contains(" min ");
-        assertThat(fails("reveal --instance kept --decision sealed --ballots " + file("elsewhere")))
+        assertThat(fails("decision reveal" + ballot)).contains("TOO_EARLY").contains(" min ");
+        assertThat(fails("decision reveal --instance kept --decision sealed --ballots " + file("elsewhere")))
                 .contains("NO_COMMITMENT")
                 .contains("without its nonce");
     }
@@ -180,9 +180,9 @@ class VotingOverRpcTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void aBallotFromAnEarlierRunOfTheChainIsRefused(@TempDir Path directory) throws Exception {
-        String register = "register anew";
-        String open = "open again --secret --total-instances 2 --commits-until 30m --reveals-until 1h";
-        String commit = "commit --instance anew --decision again --value red --ballots " + file("anew");
+        String register = "instance register anew";
+        String open = "decision open again --secret --total-instances 2 --commits-until 30m --reveals-until 1h";
+        String commit = "decision commit --instance anew --decision again --value red --ballots " + file("anew");
         succeeds(register);
         succeeds(open);
         succeeds(commit);
@@ -213,15 +213,15 @@ class VotingOverRpcTest {
         CommandResult generated = CommandResult.of(
                 ("key generate --purpose instance --name own --no-passphrase --base-path " + file("own")).split(" "));
         assertThat(generated.status()).as(generated.toString()).isZero();
-        String own = " --key " + file("own/keystore/own.json");
-        succeeds("register owned" + own);
-        succeeds("register tardy" + own);
-        succeeds("open vault --secret --total-instances 1 --commits-until 10s --reveals-until 10m" + own);
+        String own = " --key-file " + file("own/keystore/own.json");
+        succeeds("instance register owned" + own);
+        succeeds("instance register tardy" + own);
+        succeeds("decision open vault --secret --total-instances 1 --commits-until 10s --reveals-until 10m" + own);
         String ballot = " --instance owned --decision vault" + own + " --ballots ";
-        assertThat(succeeds("commit --value gold" + ballot + file("kept"))).contains("commitment 1 on \"vault\"");
-        succeeds("open brief --secret --total-instances 2 --commits-until 10s --reveals-until 11s" + own);
+        assertThat(succeeds("decision commit --value gold" + ballot + file("kept"))).contains("commitment 1 on \"vault\"");
+        succeeds("decision open brief --secret --total-instances 2 --commits-until 10s --reveals-until 11s" + own);
         String brief = " --instance owned --decision brief" + own + " --ballots " + file("briefs");
-        succeeds("commit --value gold" + brief);
+        succeeds("decision commit --value gold" + brief);
         scriptSucceeds("cp -rp kept forged; sed -i s/gold/lead/ forged/*");
         Rpc node = new Rpc(cluster.node("alice"));
         node.await(
@@ -231,12 +231,13 @@ class VotingOverRpcTest {
                         .asText()
                         .equals("EXPIRED"));
 
-        assertThat(fails("reveal" + brief)).contains("DECISION_CLOSED");
-        assertThat(fails("commit --instance tardy --decision vault --value gold --ballots " + file("late") + own))
+        assertThat(fails("decision reveal" + brief)).contains("DECISION_CLOSED");
+        assertThat(fails("decision commit --instance tardy --decision vault --value gold --ballots " + file("late")
+                        + own))
                 .contains("TOO_LATE");
         // A reveal must have the committed value.
-        assertThat(fails("reveal" + ballot + file("forged"))).contains("INVALID_REVEAL");
-        assertThat(succeeds("reveal" + ballot + file("kept"))).contains("decided: \"gold\"");
+        assertThat(fails("decision reveal" + ballot + file("forged"))).contains("INVALID_REVEAL");
+        assertThat(succeeds("decision reveal" + ballot + file("kept"))).contains("decided: \"gold\"");
     }
 
     /** Only on a terminal does the command ask for the value, without showing it. */
@@ -244,9 +245,9 @@ class VotingOverRpcTest {
     @Execution(ExecutionMode.CONCURRENT)
     void onATerminalTheValueIsPromptedWithoutEcho() throws Exception {
         Programs.require("script", "apt-get install bsdutils");
-        succeeds("register asked");
-        succeeds("open hidden --secret --total-instances 2 --commits-until 30m --reveals-until 1h");
-        String commit = "commit --instance asked --decision hidden --ballots " + file("asked");
+        succeeds("instance register asked");
+        succeeds("decision open hidden --secret --total-instances 2 --commits-until 30m --reveals-until 1h");
+        String commit = "decision commit --instance asked --decision hidden --ballots " + file("asked");
 
         CommandResult unasked = run(commit);
         assertThat(unasked.status()).isEqualTo(2);
@@ -266,7 +267,9 @@ class VotingOverRpcTest {
             """.replace("COMMIT", commit));
 
         assertThat(shown).contains("Value (hidden): ").contains("commitment 1 on \"hidden\"");
-        assertThat(shown).contains("reveal it after ").contains("quorate reveal --instance asked --decision hidden");
+        assertThat(shown)
+                .contains("reveal it after ")
+                .contains("quorate decision reveal --instance asked --decision hidden");
         assertThat(shown).doesNotContain("aubergine");
         try (Stream<Path> files = Files.list(file("asked"))) {
             Path file = files.findFirst().orElseThrow();
@@ -278,8 +281,9 @@ class VotingOverRpcTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void wrongUsesAreReportedInOneLine() throws Exception {
-        assertThat(fails("decision nowhere")).contains("no decision \"nowhere\"");
-        assertThat(fails("commit --instance a --decision nowhere --value x")).contains("no decision");
+        assertThat(fails("decision show nowhere")).contains("no decision \"nowhere\"");
+        assertThat(fails("decision commit --instance a --decision nowhere --value x"))
+                .contains("no decision");
         Programs.Ran ran = runScript("echo '{\"operation\":\"fly\"}' | quorate send - --rpc $NODE");
         assertThat(ran.status()).isEqualTo(2);
         assertThat(ran.err()).contains("fly").contains("castVote");
@@ -288,7 +292,7 @@ class VotingOverRpcTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void theExitStatusOfAGateTellsTheOutcome() {
-        succeeds("register gatekeeper");
+        succeeds("instance register gatekeeper");
         CommandResult unopened = run("gate ship --any-rules --expect yes --timeout 0s");
         succeeds("vote --instance gatekeeper --decision ship --value no --total-instances 2");
         CommandResult open = run("gate ship --any-rules --expect yes --timeout 0s");
@@ -310,9 +314,9 @@ class VotingOverRpcTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void aGateFailsIfItsDecisionClosesWithoutAResult() {
-        succeeds("register undecided");
-        succeeds("register opposed");
-        succeeds("open split --total-instances 2 --quorum supermajority");
+        succeeds("instance register undecided");
+        succeeds("instance register opposed");
+        succeeds("decision open split --total-instances 2 --quorum supermajority");
         succeeds("vote --instance undecided --decision split --value yes");
         succeeds("vote --instance opposed --decision split --value no");
 
@@ -336,7 +340,8 @@ class VotingOverRpcTest {
         "--group a --secret, cannot be combined"
     })
     void contradictingRulesAreReportedInOneLine(String options, String message) {
-        CommandResult result = CommandResult.of(("open x " + options + " --rpc http://127.0.0.1:1").split(" "));
+        CommandResult result =
+                CommandResult.of(("decision open x " + options + " --rpc http://127.0.0.1:1").split(" "));
         assertThat(result.status()).as(result.toString()).isEqualTo(2);
         assertThat(result.err().lines()).hasSize(1).first().asString().contains(message);
     }

@@ -112,7 +112,7 @@ final class MeasuredCluster implements AutoCloseable {
                     "testnet",
                     "--validators",
                     Integer.toString(size),
-                    "--output",
+                    "--out",
                     testnet().toString(),
                     "--hosts",
                     "127.0.0.1",
@@ -356,7 +356,7 @@ final class MeasuredCluster implements AutoCloseable {
         if (Files.exists(testnet())) {
             // Each member has its own quota, and its own share of the mempool.
             for (int index = 0; index < size; index++) {
-                arguments.addAll(List.of("--key", testnetFile(index, "data/keystore/operator.json")));
+                arguments.addAll(List.of("--key-file", testnetFile(index, "data/keystore/operator.json")));
                 arguments.addAll(List.of("--passphrase-file", testnetFile(index, "passphrase")));
             }
         }

@@ -141,7 +141,7 @@ enum Row {
     private static void commands(MeasuredCluster cluster, Sink sink) throws IOException, InterruptedException {
         String url = cluster.urls().get(0);
         String name = "benchmark-" + System.nanoTime();
-        var unused = cluster.command("register", name, "--rpc", url);
+        var unused = cluster.command("instance", "register", name, "--rpc", url);
         cluster.awaitIdle();
         sink.add("quorate status, ms", cluster.command("status", "--rpc", url));
         sink.add(

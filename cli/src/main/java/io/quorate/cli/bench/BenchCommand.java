@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
         header = "Generate load over RPC, and measure latency and throughput.",
         description = {
             "Transactions are signed locally and write random values. On a development chain the public"
-                    + " operator keys of its members sign them; any other chain needs --key. Latency is measured"
+                    + " operator keys of its members sign them; any other chain needs --key-file. Latency is measured"
                     + " from a transaction's scheduled send time until the node reports it final and durable. With"
                     + " --clients, each client sends its next transaction when the previous one is final (closed"
                     + " loop); with --rate, transactions are sent at a fixed rate (open loop)."
@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  quorate bench                                       one client against the local node",
             "  quorate bench --rate 2000 --duration 30s --rpc http://127.0.0.1:9944 --rpc http://127.0.0.1:9945",
-            "  quorate bench --key net/validator-1/data/keystore/operator.json \\",
+            "  quorate bench --key-file net/validator-1/data/keystore/operator.json \\",
             "      --passphrase-file net/validator-1/passphrase      on a network of quorate testnet",
             "  quorate bench --clients 64 --operations 16 --json --out result.json"
         })
@@ -102,7 +102,7 @@ public final class BenchCommand implements Callable<Integer> {
     private Optional<Double> rate = Optional.empty();
 
     @Option(
-            names = "--key",
+            names = "--key-file",
             paramLabel = "FILE",
             description =
                     "Sign with this operator or instance key, and write under MEMBER/bench/ or the instance's first"
@@ -112,7 +112,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description = "File with the passphrase of --key: one for all keys, or one for each. Default:"
+            description = "File with the passphrase of --key-file: one for all keys, or one for each. Default:"
                     + " QUORATE_PASSPHRASE, or a prompt.")
     private List<Path> passphraseFiles = List.of();
 
@@ -239,12 +239,12 @@ public final class BenchCommand implements Callable<Integer> {
                 "--operations",
                 "between 1 and " + MAX_OPERATIONS);
         check(problems, keys >= 1, "--keys", "at least 1");
-        check(problems, keyFiles.size() <= MAX_KEY_FILES, "--key", "given at most " + MAX_KEY_FILES + " times");
+        check(problems, keyFiles.size() <= MAX_KEY_FILES, "--key-file", "given at most " + MAX_KEY_FILES + " times");
         check(
                 problems,
                 passphraseFiles.size() == keyFiles.size() || passphraseFiles.size() <= Math.min(1, keyFiles.size()),
                 "--passphrase-file",
-                "given once for all --key, or once for each");
+                "given once for all --key-file, or once for each");
         BenchOptions.Times times = new BenchOptions.Times(
                 time(problems, "--warmup", warmup, Duration.ZERO, MAX_DURATION),
                 time(problems, "--duration", duration, MIN_DURATION, MAX_DURATION));
@@ -266,7 +266,7 @@ public final class BenchCommand implements Callable<Integer> {
     private List<Signer> signers() {
         return IntStream.range(0, keyFiles.size())
                 .mapToObj(at -> KeyFiles.load(
-                        "--key",
+                        "--key-file",
                         keyFiles.get(at),
                         passphraseFiles.stream()
                                 .skip(passphraseFiles.size() > 1 ? at : 0)

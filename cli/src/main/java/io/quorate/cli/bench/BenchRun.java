@@ -198,7 +198,7 @@ record BenchRun(
         }
         if (signers.isEmpty()) {
             throw OperatorException.usage(
-                    "only members write to this chain: pass an operator or instance key with --key FILE,"
+                    "only members write to this chain: pass an operator or instance key with --key-file FILE,"
                             + " such as keystore/operator.json in a node's base path");
         }
         return senders(signers, identities);

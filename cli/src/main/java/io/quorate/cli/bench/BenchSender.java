@@ -27,7 +27,7 @@ record BenchSender(Signer signer, String prefix) {
     private static String writable(Identity key) {
         String namespace = key.member().map(member -> member + "/").orElse("");
         if (key.revoked()) {
-            throw OperatorException.failure("--key: key " + key.publicKey() + " is revoked");
+            throw OperatorException.failure("--key-file: key " + key.publicKey() + " is revoked");
         }
         if (key.operator()) {
             return namespace;
@@ -36,7 +36,7 @@ record BenchSender(Signer signer, String prefix) {
             return namespace + key.prefixes().get(0);
         }
         throw OperatorException.failure(
-                "--key: key " + key.publicKey()
+                "--key-file: key " + key.publicKey()
                         + " may not write on this chain: use an operator key, or an instance key that was registered with --prefix");
     }
 }

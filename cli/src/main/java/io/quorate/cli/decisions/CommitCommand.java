@@ -20,16 +20,20 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code quorate commit}: ledger.md, Secret ballots. */
+/** {@code quorate decision commit}: ledger.md, Secret ballots. */
 @Command(
         name = "commit",
         header = "Commit an instance's vote in a secret ballot.",
         description = "%nGenerates a nonce, saves it with the vote in a local file, and sends only the"
-                + " commitment. The vote itself is sent by quorate reveal, after the commit deadline. Keep"
+                + " commitment. The vote itself is sent by quorate decision reveal, after the commit deadline. Keep"
                 + " the file: without the nonce the vote cannot be revealed and does not count.%n",
         sortOptions = false,
-        footer = {"", "Example:", "  quorate commit --instance sensor-1 --decision budget --value-file vote.txt"})
-public final class CommitCommand extends ClientCommand<Changed> {
+        footer = {
+            "",
+            "Example:",
+            "  quorate decision commit --instance sensor-1 --decision budget --value-file vote.txt"
+        })
+final class CommitCommand extends ClientCommand<Changed> {
     @Mixin
     private final BallotOptions ballot = new BallotOptions();
 
@@ -39,7 +43,7 @@ public final class CommitCommand extends ClientCommand<Changed> {
     @Mixin
     private final SigningOptions signing = new SigningOptions();
 
-    public CommitCommand(Terminal terminal) {
+    CommitCommand(Terminal terminal) {
         super(terminal);
     }
 
@@ -116,6 +120,6 @@ public final class CommitCommand extends ClientCommand<Changed> {
         terminal.show("reveal it after "
                 + Instant.ofEpochMilli(
                         RpcClient.required(rules.commitDeadlineMillis()).millis())
-                + ": quorate reveal --instance " + ballot.instance() + " --decision " + ballot.decision());
+                + ": quorate decision reveal --instance " + ballot.instance() + " --decision " + ballot.decision());
     }
 }

@@ -1,55 +1,35 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.api.json.Json;
-import io.quorate.api.rpc.LedgerAnswers.State;
-import io.quorate.cli.rpc.ClientCommand;
-import io.quorate.cli.rpc.ConsistencyOptions;
-import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Model.CommandSpec;
 
-/** {@code quorate decision}. */
+/** {@code quorate decision}: opens and shows decisions, and votes in secret ballots. */
 @Command(
         name = "decision",
-        header = "Show a decision's rules, votes, tally and result.",
-        footer = {"", "Example:", "  quorate decision upgrade-7"})
-public final class DecisionCommand extends ClientCommand<State> {
-    @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")
-    private String topic = "";
-
-    @Option(
-            names = "--offset",
-            paramLabel = "N",
-            defaultValue = "0",
-            description = "Skip the first N votes, commitments and electors. At most 100 are listed at a time.")
-    private int offset;
-
-    @Mixin
-    private final ConsistencyOptions consistency = new ConsistencyOptions();
+        header = "Open or show a decision, or vote in a secret ballot.",
+        synopsisSubcommandLabel = "COMMAND",
+        description = "%nTo vote in an open ballot, use quorate vote. To wait for a result, use quorate gate.%n",
+        footer = {
+            "",
+            "Examples:",
+            "  quorate decision open budget --instances ann,ben,cleo --until 1h",
+            "  quorate decision show budget"
+        })
+public final class DecisionCommand {
+    private final Terminal terminal;
 
     public DecisionCommand(Terminal terminal) {
-        super(terminal);
+        this.terminal = terminal;
     }
 
-    @Override
-    protected State execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        if (offset < 0) {
-            throw OperatorException.usage("--offset " + offset + ": must not be negative");
-        }
-        State answer = consistency
-                .forRead(client)
-                .call("system.get_state", Json.object().put("decision", topic).put("offset", offset), State.class);
-        ConsistencyOptions.warnIfStale(answer.asOf(), terminal);
-        return answer;
-    }
-
-    @Override
-    protected void show(State answer, Terminal terminal) {
-        DecisionText.print(RpcClient.required(answer.decision()), terminal);
+    /** The command with all its subcommands. */
+    public CommandSpec specification() {
+        return CommandSpec.forAnnotatedObject(this)
+                .addSubcommand("open", new CommandLine(new OpenCommand(terminal)))
+                .addSubcommand("show", new CommandLine(new ShowDecisionCommand(terminal)))
+                .addSubcommand("commit", new CommandLine(new CommitCommand(terminal)))
+                .addSubcommand("reveal", new CommandLine(new RevealCommand(terminal)));
     }
 }

@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
             "  quorate decision open release-7 --group ann,ben --group cleo,dan --group eve --min-groups 2",
             "  quorate decision open chair --secret --total-instances 5 --commits-until 10m --reveals-until 20m"
         })
-public final class OpenCommand extends ClientCommand<Changed> {
+final class OpenCommand extends ClientCommand<Changed> {
     private static final String EQUAL = "equal";
 
     @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")
@@ -118,7 +118,7 @@ public final class OpenCommand extends ClientCommand<Changed> {
     @Mixin
     private final SigningOptions signing = new SigningOptions();
 
-    public OpenCommand(Terminal terminal) {
+    OpenCommand(Terminal terminal) {
         super(terminal);
     }
 

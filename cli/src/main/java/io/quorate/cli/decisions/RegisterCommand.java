@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  quorate instance register ann --proof ann-proof.json",
             "  quorate instance register sensor-1 --new-key"
         })
-public final class RegisterCommand extends ClientCommand<Registered> {
+final class RegisterCommand extends ClientCommand<Registered> {
     @Parameters(
             paramLabel = "INSTANCE",
             description = "MEMBER/NAME, or NAME for the node's member. NAME is 1 to 64 of A-Z a-z 0-9 . _ -")
@@ -66,7 +66,7 @@ public final class RegisterCommand extends ClientCommand<Registered> {
     @Mixin
     private final SigningOptions signing = new SigningOptions();
 
-    public RegisterCommand(Terminal terminal) {
+    RegisterCommand(Terminal terminal) {
         super(terminal);
     }
 

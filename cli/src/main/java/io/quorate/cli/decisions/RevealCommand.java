@@ -24,15 +24,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate reveal}: ledger.md, Secret ballots. */
+/** {@code quorate decision reveal}: ledger.md, Secret ballots. */
 @Command(
         name = "reveal",
         header = "Reveal an instance's committed vote in a secret ballot.",
-        description = "%nReads the vote and its nonce from the file that quorate commit wrote. Sends nothing"
+        description = "%nReads the vote and its nonce from the file that quorate decision commit wrote. Sends nothing"
                 + " before the commit deadline has passed both in block time and on the local clock.%n",
         sortOptions = false,
-        footer = {"", "Example:", "  quorate reveal --instance sensor-1 --decision budget"})
-public final class RevealCommand extends ClientCommand<Changed> {
+        footer = {"", "Example:", "  quorate decision reveal --instance sensor-1 --decision budget"})
+final class RevealCommand extends ClientCommand<Changed> {
     @Mixin
     private final BallotOptions ballot = new BallotOptions();
 
@@ -45,7 +45,7 @@ public final class RevealCommand extends ClientCommand<Changed> {
             description = "The old genesis file, if the chain was restarted after the commitment.")
     private Optional<String> oldChain = Optional.empty();
 
-    public RevealCommand(Terminal terminal) {
+    RevealCommand(Terminal terminal) {
         super(terminal);
     }
 
@@ -61,7 +61,7 @@ public final class RevealCommand extends ClientCommand<Changed> {
         BallotFile ballotFile = BallotFile.find(directory, committedOn, ballot.decision(), ballot.instance())
                 .orElseThrow(() -> OperatorException.failure("NO_COMMITMENT: no ballot of " + ballot.instance()
                         + " on \"" + ballot.decision() + "\" found in " + directory
-                        + ": use the machine and --ballots directory of quorate commit, and pass"
+                        + ": use the machine and --ballots directory of quorate decision commit, and pass"
                         + " --old-chain after a chain restart; a vote cannot be revealed without its nonce"));
         requireCommitsEnded(
                 ballotFile,

@@ -8,19 +8,19 @@ import io.quorate.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate revoke}. */
+/** {@code quorate instance revoke}. */
 @Command(
         name = "revoke",
         header = "Revoke the key of one of your member's instances.",
         description =
                 "%nThe node's operator key signs. The instance's earlier votes stand. To replace its key instead, or to let it"
-                        + " vote again later, use quorate register --new-key.%n",
-        footer = {"", "Example:", "  quorate revoke sensor-1"})
-public final class RevokeCommand extends ClientCommand<Revoked> {
+                        + " vote again later, use quorate instance register --new-key.%n",
+        footer = {"", "Example:", "  quorate instance revoke sensor-1"})
+final class RevokeCommand extends ClientCommand<Revoked> {
     @Parameters(paramLabel = "INSTANCE", description = "MEMBER/NAME, or NAME for the node's member.")
     private String instance = "";
 
-    public RevokeCommand(Terminal terminal) {
+    RevokeCommand(Terminal terminal) {
         super(terminal);
     }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         header = "Cast an instance's vote on a decision.",
         description = "%nThe first vote opens the decision, if the instance may write its topic. A name without a slash"
                 + " is your own member's. The node signs with the key it generated for the instance;"
-                + " use --key to sign locally.%n",
+                + " use --key-file to sign locally.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate vote --instance sensor-1 --decision upgrade-7 --value yes"})
 public final class VoteCommand extends ClientCommand<Voted> {

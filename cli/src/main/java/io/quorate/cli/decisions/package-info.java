@@ -1,6 +1,3 @@
-/**
- * The commands {@code register}, {@code open}, {@code vote}, {@code commit}, {@code reveal}, {@code decision} and
- * {@code gate}.
- */
+/** The commands {@code instance}, {@code decision}, {@code vote} and {@code gate}. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.cli.decisions;

@@ -51,7 +51,7 @@ final class Demonstration {
 
     /** The command that shows the decision while the validators run. */
     String showCommand() {
-        return "quorate decision " + topic + " --rpc "
+        return "quorate decision show " + topic + " --rpc "
                 + at(validators.size() - 1).rpcUrl();
     }
 

@@ -49,9 +49,9 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  quorate testnet --validators 4 --output net",
-            "  quorate testnet --validators 4 --hosts 127.0.0.1 --ports 31000 --rpc-ports 32000 --output net",
-            "  quorate testnet --validators 3 --hosts 192.0.2.1,192.0.2.2,192.0.2.3 --output net"
+            "  quorate testnet --validators 4 --out net",
+            "  quorate testnet --validators 4 --hosts 127.0.0.1 --ports 31000 --rpc-ports 32000 --out net",
+            "  quorate testnet --validators 3 --hosts 192.0.2.1,192.0.2.2,192.0.2.3 --out net"
         })
 public final class TestnetCommand implements Callable<Integer> {
     private static final int MAX_VALIDATORS = 100;
@@ -67,7 +67,7 @@ public final class TestnetCommand implements Callable<Integer> {
             description = "Number of validators, 1 to " + MAX_VALIDATORS + ".")
     private int count;
 
-    @Option(names = "--output", required = true, paramLabel = "DIR", description = "Output directory; must not exist.")
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Output directory; must not exist.")
     private Path output = Path.of("");
 
     @Option(names = "--name", defaultValue = "testnet", paramLabel = "NAME", description = "Name of the chain.")
@@ -125,7 +125,7 @@ public final class TestnetCommand implements Callable<Integer> {
                 .toList();
         List<Endpoint> all = endpoints.endpoints(names);
         if (Files.exists(output)) {
-            throw OperatorException.usage("--output " + output + " already exists: choose a new directory");
+            throw OperatorException.usage("--out " + output + " already exists: choose a new directory");
         }
         return IntStream.range(0, count)
                 .mapToObj(i -> machine(names.get(i), all.get(i)))

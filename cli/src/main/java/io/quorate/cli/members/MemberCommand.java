@@ -189,15 +189,6 @@ public final class MemberCommand {
     }
 
     @Command(
-            name = "leave",
-            header = "Take the member's validator out of the set. It returns only by a proposal.",
-            description = "%nThe member keeps its keys and its namespace.%n",
-            footer = {"", "Example:", "  quorate member leave --owner-key owner.json"})
-    int leave(@Mixin OwnerOptions owner) throws InterruptedException {
-        return owner.leave(terminal);
-    }
-
-    @Command(
             name = "submit",
             header = "Submit a signed owner request, through the node of any member.",
             footer = {"", "Example:", "  quorate member submit signed.json"})

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Example:",
-            "  quorate member prove-key --key data/keystore/node.json --role node --member acme --owner OWNERKEY --out proof.json"
+            "  quorate member prove-key --key-file data/keystore/node.json --role node --member acme --owner OWNERKEY --out proof.json"
         })
 final class ProveKeyCommand implements Callable<Integer> {
     private static final List<Role> ROLES =
@@ -37,7 +37,7 @@ final class ProveKeyCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Option(
-            names = "--key",
+            names = "--key-file",
             required = true,
             paramLabel = "FILE",
             description = "The new key's file, from quorate key generate.")
@@ -89,7 +89,7 @@ final class ProveKeyCommand implements Callable<Integer> {
         String name = OperatorException.check("--member: ", () -> Identifiers.require("the name of a member", member));
         Optional<PublicKey> named =
                 owner.map(hex -> OperatorException.check("--owner " + hex + ": ", () -> PublicKey.fromHex(hex)));
-        Signer key = KeyFiles.load("--key", file, passphraseFile, terminal);
+        Signer key = KeyFiles.load("--key-file", file, passphraseFile, terminal);
         JsonFiles.write(out, KeyProofFile.of(key, name, named.orElse(key.publicKey()), chosen));
         terminal.show("wrote the proof of " + role + " key " + key.publicKey().address() + " of member " + name + " to "
                 + out);

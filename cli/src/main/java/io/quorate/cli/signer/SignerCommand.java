@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  quorate signer new-key --base-path signer --chain genesis.json --key first",
+            "  quorate signer new-key --base-path signer --chain genesis.json --key-name first",
             "  quorate signer run --base-path signer --chain genesis.json --node PEER_ID",
             "",
             "This product includes software developed by Stiftung SIC."
@@ -73,12 +73,12 @@ public final class SignerCommand {
             footer = {
                 "",
                 "Example:",
-                "  quorate signer new-key --base-path signer --chain genesis.json --key first \\",
+                "  quorate signer new-key --base-path signer --chain genesis.json --key-name first \\",
                 "    --pkcs11-library /usr/lib/softhsm/libsofthsm2.so --token quorate --pin-file pin"
             })
     int newKey(
             @Mixin SignerOptions signer,
-            @Option(names = "--key", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
+            @Option(names = "--key-name", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
             @Mixin SignerSecrets secrets,
             @Option(names = "--pkcs11-library", paramLabel = "FILE", description = "The token's driver.")
                     Optional<Path> library,
@@ -134,12 +134,12 @@ public final class SignerCommand {
             footer = {
                 "",
                 "Example:",
-                "  quorate signer prove-rotation --base-path signer --chain genesis.json --key first \\",
+                "  quorate signer prove-rotation --base-path signer --chain genesis.json --key-name first \\",
                 "    --account ACCOUNT --old-key OLDKEY --out rotation.json"
             })
     int proveRotation(
             @Mixin SignerOptions signer,
-            @Option(names = "--key", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
+            @Option(names = "--key-name", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
             @Mixin SignerSecrets secrets,
             @Option(names = "--account", required = true, paramLabel = "KEY", description = ACCOUNT_HELP)
                     String account,
@@ -169,12 +169,12 @@ public final class SignerCommand {
             footer = {
                 "",
                 "Example:",
-                "  quorate signer prove-join --base-path signer --chain genesis.json --key first \\",
+                "  quorate signer prove-join --base-path signer --chain genesis.json --key-name first \\",
                 "    --account ACCOUNT --out join.json"
             })
     int proveJoin(
             @Mixin SignerOptions signer,
-            @Option(names = "--key", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
+            @Option(names = "--key-name", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
             @Mixin SignerSecrets secrets,
             @Option(names = "--account", required = true, paramLabel = "KEY", description = ACCOUNT_HELP)
                     String account,
@@ -192,12 +192,12 @@ public final class SignerCommand {
             footer = {
                 "",
                 "Example:",
-                "  quorate signer prove-key --base-path signer --chain genesis.json --key first \\",
+                "  quorate signer prove-key --base-path signer --chain genesis.json --key-name first \\",
                 "    --member acme --owner OWNERKEY --out proof.json"
             })
     int proveKey(
             @Mixin SignerOptions signer,
-            @Option(names = "--key", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
+            @Option(names = "--key-name", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
             @Mixin SignerSecrets secrets,
             @Option(names = "--member", required = true, paramLabel = "NAME", description = "The member.")
                     String member,
@@ -231,11 +231,11 @@ public final class SignerCommand {
             footer = {
                 "",
                 "Example:",
-                "  quorate signer lower-floor --base-path signer --chain genesis.json --key first --epoch 42"
+                "  quorate signer lower-floor --base-path signer --chain genesis.json --key-name first --epoch 42"
             })
     int lowerFloor(
             @Mixin SignerOptions signer,
-            @Option(names = "--key", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
+            @Option(names = "--key-name", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
             @Option(names = "--epoch", required = true, paramLabel = "N", description = "The chain's current epoch.")
                     long epoch) {
         try (SignerJournal journal = new SignerHome(signer.basePath()).journal(name, signer.chain())) {
@@ -256,11 +256,11 @@ public final class SignerCommand {
             footer = {
                 "",
                 "Example:",
-                "  quorate signer resume --base-path signer --chain genesis.json --key first --round 42/1017"
+                "  quorate signer resume --base-path signer --chain genesis.json --key-name first --round 42/1017"
             })
     int resume(
             @Mixin SignerOptions signer,
-            @Option(names = "--key", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
+            @Option(names = "--key-name", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
             @Option(
                             names = "--round",
                             required = true,
@@ -290,11 +290,11 @@ public final class SignerCommand {
             footer = {
                 "",
                 "Example:",
-                "  quorate signer recover --base-path signer --chain genesis.json --key first --floor 42/1017"
+                "  quorate signer recover --base-path signer --chain genesis.json --key-name first --floor 42/1017"
             })
     int recover(
             @Mixin SignerOptions signer,
-            @Option(names = "--key", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
+            @Option(names = "--key-name", required = true, paramLabel = "NAME", description = KEY_HELP) String name,
             @Option(
                             names = "--floor",
                             required = true,

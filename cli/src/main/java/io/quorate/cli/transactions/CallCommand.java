@@ -22,15 +22,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "call",
         header = "Call a module, and wait until the call is final.",
-        description = "%nSigned by the node's operator key, or locally with --key. No jar is needed. With --key,"
-                + " also pass --chain: otherwise the node is trusted to describe the module's messages. Names in"
-                + " the message are not completed: write MEMBER/NAME.%n",
+        description =
+                "%nSigned by the node's operator key, or locally with --key-file. No jar is needed. With --key-file,"
+                        + " also pass --chain: otherwise the node is trusted to describe the module's messages. Names in"
+                        + " the message are not completed: write MEMBER/NAME.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
             "  quorate call quorum '{\"prune\": {\"decision\": \"acme/release-7\"}}'",
-            "  quorate call escrow '{\"settle\": \"acme/order-1\"}' --key me.json --chain genesis.json"
+            "  quorate call escrow '{\"settle\": \"acme/order-1\"}' --key-file me.json --chain genesis.json"
         })
 public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
     @Parameters(index = "0", paramLabel = "MODULE", description = "The module's name.")

@@ -51,12 +51,12 @@ public final class KvCommand {
 
     @Command(
             name = "put",
-            header = "Set the value of a key; signed by the node, or locally with --key.",
+            header = "Set the value of a key; signed by the node, or locally with --key-file.",
             footer = {
                 "",
                 "Examples:",
                 "  quorate kv put colour blue",
-                "  quorate kv put colour blue --key keystore/me.json --chain genesis.json"
+                "  quorate kv put colour blue --key-file keystore/me.json --chain genesis.json"
             })
     int put(
             @Mixin ClientOptions node,

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:",
             "  echo '[{\"operation\":\"putValue\",\"key\":\"colour\",\"value\":\"blue\",\"absent\":true}]' |",
-            "      quorate send --key me/operator.json -"
+            "      quorate send --key-file me/operator.json -"
         })
 public final class SendCommand extends ClientCommand<SigningClient.Submitted> {
     private static final int MAX_BYTES = 1 << 20;
@@ -67,8 +67,8 @@ public final class SendCommand extends ClientCommand<SigningClient.Submitted> {
         // Errors in the input are reported before any node is called.
         var unused = operations(json, CallerNamespace.NONE);
         SigningClient local = signing.client(client, terminal)
-                .orElseThrow(
-                        () -> OperatorException.usage("--key FILE is required: the transaction is signed locally"));
+                .orElseThrow(() ->
+                        OperatorException.usage("--key-file FILE is required: the transaction is signed locally"));
         return local.submit(operations(json, local.namespace()).toArray(new Operation[0]));
     }
 

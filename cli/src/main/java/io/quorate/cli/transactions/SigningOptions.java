@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** Options for signing locally with a key file, and for verifying the results locally. */
 public final class SigningOptions {
     @Option(
-            names = "--key",
+            names = "--key-file",
             paramLabel = "FILE",
             description = "Sign locally with this key file (from quorate key generate); the node never sees the key.")
     private Optional<Path> file = Optional.empty();
@@ -24,29 +24,30 @@ public final class SigningOptions {
             names = "--passphrase-file",
             paramLabel = "FILE",
             description =
-                    "File with the passphrase of --key on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
+                    "File with the passphrase of --key-file on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
     private Optional<Path> passphraseFile = Optional.empty();
 
     @Option(
             names = "--chain",
             paramLabel = "GENESIS|NAME",
-            description = "With --key: sign for this chain, and verify the transaction's receipt. Otherwise the node"
-                    + " is trusted for both.")
+            description =
+                    "With --key-file: sign for this chain, and verify the transaction's receipt. Otherwise the node"
+                            + " is trusted for both.")
     private Optional<String> chain = Optional.empty();
 
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
 
-    /** The client that signs locally; empty if {@code --key} was not given. */
+    /** The client that signs locally; empty if {@code --key-file} was not given. */
     public Optional<SigningClient> client(RpcClient client, Terminal terminal) throws InterruptedException {
         if (file.isEmpty()) {
             if (chain.isPresent() || passphraseFile.isPresent() || trusted.pin().isPresent()) {
-                throw OperatorException.usage("--trusted, --chain and --passphrase-file require --key FILE");
+                throw OperatorException.usage("--trusted, --chain and --passphrase-file require --key-file FILE");
             }
             return Optional.empty();
         }
         Optional<ReceiptTrust> trust = trusted.receipts(chain);
-        Signer signer = KeyFiles.load("--key", file.get(), passphraseFile, terminal);
+        Signer signer = KeyFiles.load("--key-file", file.get(), passphraseFile, terminal);
         return Optional.of(
                 trust.isPresent() ? SigningClient.of(client, signer, trust.get()) : new SigningClient(client, signer));
     }

@@ -141,7 +141,8 @@ public final class ValidatorCommand {
 
     @Command(
             name = "leave",
-            header = "Request to leave the validator set. The same as quorate member leave.",
+            header = "Request to leave the validator set. Returning takes a proposal.",
+            description = "%nThe member's owner signs the request. The member keeps its keys and its namespace.%n",
             footer = {"", "Example:", "  quorate validator leave --owner-key owner.json"})
     int leave(@Mixin OwnerOptions owner) throws InterruptedException {
         return owner.leave(terminal);

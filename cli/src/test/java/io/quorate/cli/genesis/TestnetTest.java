@@ -35,7 +35,7 @@ class TestnetTest {
     private CommandResult run(String... options) {
         String[] words = new String[options.length + 3];
         words[0] = "testnet";
-        words[1] = "--output";
+        words[1] = "--out";
         words[2] = net().toString();
         System.arraycopy(options, 0, words, 3, options.length);
         return CommandResult.of(words);

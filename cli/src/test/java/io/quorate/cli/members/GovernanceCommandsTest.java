@@ -66,7 +66,7 @@ class GovernanceCommandsTest {
         String key = field(
                 "key generate --no-passphrase --base-path DIR/spare --name " + name + " --purpose " + purpose,
                 "/publicKey");
-        net.output("member prove-key --key DIR/spare/keystore/" + name + ".json --out DIR/" + name + "-proof.json "
+        net.output("member prove-key --key-file DIR/spare/keystore/" + name + ".json --out DIR/" + name + "-proof.json "
                 + options);
         return key;
     }
@@ -81,7 +81,7 @@ class GovernanceCommandsTest {
         assertThat(net.error("member add-key DIR/leaked-proof.json +a @a")).contains("the proof is for member b");
         net.output("member add-key DIR/leaked-proof.json +b @a");
         assertThat(net.output("member show b @a")).contains("operator   " + key);
-        String write = "kv put b/colour blue --key DIR/spare/keystore/leaked.json @a";
+        String write = "kv put b/colour blue --key-file DIR/spare/keystore/leaked.json @a";
         net.output(write);
 
         net.output("member revoke-key " + key + " --member b --out DIR/request.json @a");
@@ -100,7 +100,7 @@ class GovernanceCommandsTest {
 
     @Test
     void anOperatorKeyCannotSignForTheOwner() {
-        assertThat(net.error("member leave --owner-key DIR/a/keystore/operator.json @a"))
+        assertThat(net.error("validator leave --owner-key DIR/a/keystore/operator.json @a"))
                 .contains("is not the owner key of member a");
     }
 
@@ -173,7 +173,7 @@ class GovernanceCommandsTest {
     void aQuorumReplacesAnOwnerKeyAdmitsOneMemberAndExpelsAnother() throws Exception {
         String owner = provenKey("c-owner", "owner", "--role owner --member c");
         assertThat(pass("--replace-owner DIR/c-owner-proof.json")).contains("replace the owner key of c by " + owner);
-        assertThat(net.error("member leave +c @b")).contains("was revoked");
+        assertThat(net.error("validator leave +c @b")).contains("was revoked");
 
         net.newMember("d");
         assertThat(pass("--admit DIR/d.json --stake 100")).contains("admit member d with stake 100");
@@ -186,7 +186,7 @@ class GovernanceCommandsTest {
         assertThat(net.output("proposal approve +b @a " + expel)).contains("missing:  c, d");
         net.output("proposal approve +d @a " + expel);
 
-        assertThat(net.error("kv put c/colour red --key DIR/c/keystore/operator.json @a"))
+        assertThat(net.error("kv put c/colour red --key-file DIR/c/keystore/operator.json @a"))
                 .contains("expelled");
         net.awaitOutput("validator status @d", "^epoch \\d+, power 300,");
         assertThat(net.output("member list @d")).containsPattern("(?m)^c +expelled ");

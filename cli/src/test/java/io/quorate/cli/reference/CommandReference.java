@@ -23,11 +23,11 @@ final class CommandReference {
 
     private static final List<OptionSet> SETS = List.of(
             new OptionSet("client", "status", "--json|--rpc.*"),
-            new OptionSet("read", "decision", "--consistency|--min-height"),
-            new OptionSet("signing", "vote", "--chain|--key|--passphrase-file"),
+            new OptionSet("read", "decision show", "--consistency|--min-height"),
+            new OptionSet("signing", "vote", "--chain|--key-file|--passphrase-file"),
             new OptionSet("owner", "member sign", "--chain|--owner-key|--passphrase-file"),
-            new OptionSet("request", "member leave", "--member|--out|--sequence|--valid-for"),
-            new OptionSet("signer", "signer resume", "--base-path|--key"),
+            new OptionSet("request", "validator leave", "--member|--out|--sequence|--valid-for"),
+            new OptionSet("signer", "signer resume", "--base-path|--key-file"),
             new OptionSet("secret", "signer run", "--passphrase-file|--pin-file"),
             new OptionSet("module", "genesis new", "--module.*"),
             new OptionSet("parameter", "genesis new", "--block-interval|--delta|--epoch-duration|--max-block.*"));

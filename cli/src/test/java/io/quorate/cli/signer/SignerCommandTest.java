@@ -50,16 +50,18 @@ class SignerCommandTest {
 
     @BeforeEach
     void newKey() {
-        assertThat(signer("new-key --key first").out()).contains("peer id: 12D3KooW", "key first: " + key("first"));
+        assertThat(signer("new-key --key-name first").out())
+                .contains("peer id: 12D3KooW", "key first: " + key("first"));
     }
 
     @Test
     void statementsAreSignedAsTheChainExpectsThem() {
-        signer("new-key --key second");
-        signer("prove-rotation --key second --account " + ACCOUNT + " --old-key " + key("first") + " --out "
+        signer("new-key --key-name second");
+        signer("prove-rotation --key-name second --account " + ACCOUNT + " --old-key " + key("first") + " --out "
                 + directory.resolve("rotation"));
-        signer("prove-join --key first --account " + ACCOUNT + " --out " + directory.resolve("join"));
-        signer("prove-key --key first --member acme --owner " + ACCOUNT + " --out " + directory.resolve("possession"));
+        signer("prove-join --key-name first --account " + ACCOUNT + " --out " + directory.resolve("join"));
+        signer("prove-key --key-name first --member acme --owner " + ACCOUNT + " --out "
+                + directory.resolve("possession"));
 
         SignerProofFile rotation = SignerProofFile.read(directory.resolve("rotation"));
         byte[] statement = KeyProofs.rotation(CHAIN, ACCOUNT, key("first"), key("second"));
@@ -79,21 +81,21 @@ class SignerCommandTest {
     @Test
     void aDamagedOrLostJournalIsRefusedUntilTheOperatorNamesAFloor() throws IOException {
         Path journal = directory.resolve("keys/first/journal/current");
-        assertThat(signer("recover --key first --floor 7/9").err()).contains("there is a journal");
+        assertThat(signer("recover --key-name first --floor 7/9").err()).contains("there is a journal");
         byte[] bytes = Files.readAllBytes(journal);
         bytes[40] ^= 1;
         Files.write(journal, bytes);
         assertDoesNotStart("is damaged");
         Files.delete(journal);
         assertDoesNotStart("is missing");
-        assertThat(signer("new-key --key first").err()).contains("has a key first already");
+        assertThat(signer("new-key --key-name first").err()).contains("has a key first already");
 
-        assertThat(signer("recover --key first --floor 7/9").status()).isZero();
+        assertThat(signer("recover --key-name first --floor 7/9").status()).isZero();
 
-        assertThat(signer("resume --key first --round 7/9").err()).contains("its floor is 7/9");
-        assertThat(signer("lower-floor --key first --epoch 7").err())
+        assertThat(signer("resume --key-name first --round 7/9").err()).contains("its floor is 7/9");
+        assertThat(signer("lower-floor --key-name first --epoch 7").err())
                 .contains("unknown what this key signed up to epoch 7");
-        assertThat(signer("lower-floor --key first --epoch 8").out()).contains("signs from epoch 8 on");
+        assertThat(signer("lower-floor --key-name first --epoch 8").out()).contains("signs from epoch 8 on");
     }
 
     private void assertDoesNotStart(String state) {

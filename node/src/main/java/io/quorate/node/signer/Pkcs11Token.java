@@ -112,7 +112,7 @@ final class Pkcs11Token {
         try {
             if (find(name).length > 0) {
                 throw OperatorException.usage(
-                        "token " + label + " has a key " + name + " already: choose another --key");
+                        "token " + label + " has a key " + name + " already: choose another --key-name");
             }
             KeyPairTemplate template = new KeyPairTemplate(PKCS11Constants.CKK_EC_EDWARDS)
                     .token(true)

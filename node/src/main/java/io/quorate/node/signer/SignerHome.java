@@ -92,13 +92,13 @@ public final class SignerHome {
     private Path prepare(String name) {
         if (!NAME.matcher(name).matches()) {
             throw OperatorException.usage(
-                    "--key: a name has 1 to 32 of the characters a-z 0-9 -, and does not begin with -");
+                    "--key-name: a name has 1 to 32 of the characters a-z 0-9 -, and does not begin with -");
         }
         if (BasePath.isIn(root)) {
             throw OperatorException.usage(root + " is the base path of a node: give the signer one of its own");
         }
         if (names().contains(name)) {
-            throw OperatorException.usage("the signer has a key " + name + " already: choose another --key");
+            throw OperatorException.usage("the signer has a key " + name + " already: choose another --key-name");
         }
         if (names().size() >= SignerReply.MAX_KEYS) {
             throw OperatorException.usage("a signer holds at most " + SignerReply.MAX_KEYS

@@ -23,7 +23,7 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
             throw RpcError.of(
                             ErrorCode.NO_INSTANCE_KEY,
                             "the key of instance \"" + instance
-                                    + "\" is revoked: its member may give it a new one (quorate register --new-key)")
+                                    + "\" is revoked: its member may give it a new one (quorate instance register --new-key)")
                     .with("code", QuorumFailures.INSTANCE_REVOKED.code())
                     .asException();
         }
@@ -36,10 +36,10 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
                         ErrorCode.NO_INSTANCE_KEY,
                         elsewhere
                                 ? "instance \"" + instance + "\" is registered, but its key is not on this node: vote"
-                                        + " where it was registered, or sign the transaction yourself (quorate vote --key)"
+                                        + " where it was registered, or sign the transaction yourself (quorate vote --key-file)"
                                 : "instance \"" + instance
                                         + "\" is not registered: register it first (system.register, or quorate"
-                                        + " register)")
+                                        + " instance register)")
                 .with("code", (elsewhere ? QuorumFailures.NOT_INSTANCE_OWNER : QuorumFailures.NOT_REGISTERED).code())
                 .asException();
     }

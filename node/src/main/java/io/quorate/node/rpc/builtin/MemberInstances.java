@@ -116,7 +116,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         return RegisterMethods.refused(
                 QuorumFailures.INSTANCE_TAKEN.code(),
                 "instance \"" + name + "\" " + problem
-                        + ": to give it a new key, pass newKey (quorate register --new-key)");
+                        + ": to give it a new key, pass newKey (quorate instance register --new-key)");
     }
 
     private OwnKey create(String name, Member member) throws RpcException {

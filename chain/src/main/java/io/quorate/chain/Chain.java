@@ -259,7 +259,8 @@ public final class Chain implements Application {
                 return rejection;
             }
             if (!ids.add(transaction.id())) {
-                return Rejection.because(RejectionCode.ALREADY_KNOWN, transaction + " is in the block more than once");
+                return Rejection.because(
+                        RejectionCode.ALREADY_EXECUTED, transaction + " is in the block more than once");
             }
             accusations += isAccusation(transaction) ? 1 : 0;
             if (accusations > MAX_ACCUSATIONS) {
@@ -288,7 +289,7 @@ public final class Chain implements Application {
             }
         }
         return TransactionWindow.findListed(parent, unindexed)
-                .map(id -> new Rejection(RejectionCode.ALREADY_KNOWN, "transaction " + id + " has executed before"));
+                .map(id -> new Rejection(RejectionCode.ALREADY_EXECUTED, "transaction " + id + " has executed before"));
     }
 
     /**
@@ -298,7 +299,7 @@ public final class Chain implements Application {
      */
     private static Optional<Rejection> checkReplay(ReadableState parent, Transaction transaction) {
         return TransactionWindow.contains(parent, transaction.id())
-                ? Rejection.because(RejectionCode.ALREADY_KNOWN, transaction + " has executed before")
+                ? Rejection.because(RejectionCode.ALREADY_EXECUTED, transaction + " has executed before")
                 : Optional.empty();
     }
 

@@ -173,8 +173,8 @@ class MemberKeysTest {
                 .setOwnerKey(address("b owner"))
                 .build();
 
-        assertThat(chain.send("c node", signed(leave, "b operator"))).isEqualTo("NOT_THE_OWNER");
-        assertThat(chain.send("c node", OwnerRequests.operation(forged))).isEqualTo("NOT_THE_OWNER");
+        assertThat(chain.send("c node", signed(leave, "b operator"))).isEqualTo("WRONG_OWNER_KEY");
+        assertThat(chain.send("c node", OwnerRequests.operation(forged))).isEqualTo("WRONG_OWNER_KEY");
         assertThat(chain.send(
                         "c node",
                         signed(
@@ -210,7 +210,7 @@ class MemberKeysTest {
 
         assertThat(List.of("b owner", "b operator", "b node", "ci"))
                 .allMatch(old -> chain.send(old).equals("invalid block: KEY_REVOKED"));
-        assertThat(chain.ask("b", action -> action.getLeaveBuilder())).isEqualTo("NOT_THE_OWNER");
+        assertThat(chain.ask("b", action -> action.getLeaveBuilder())).isEqualTo("WRONG_OWNER_KEY");
         assertThat(chain.send("a node", signed(chain.request("b", action -> action.getLeaveBuilder()), "heir")))
                 .isEqualTo(OK);
         chain.endEpoch();

@@ -15,7 +15,9 @@ import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.Status;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.staking.MemberStake;
 import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Epoch;
@@ -202,6 +204,11 @@ class ProposalsTest {
         assertThat(chain.note("d/x")).isNotEmpty();
         assertThat(chain.send("a node", chain.accusation("d", new Epoch(1), before, 1_001)))
                 .isEqualTo(OK);
+        assertThat(MemberStake.account(
+                        chain.state(), new Members(chain.state()).find("d").orElseThrow()))
+                .as("a later penalty does not turn an expelled validator into a tombstoned one")
+                .map(ValidatorAccount::status)
+                .contains(ValidatorStatus.EXPELLED);
         assertThat(chain.approve(chain.propose(admit(MemberChain.file("d"), 10)), "a", "b")
                         .getStatus())
                 .as("its name is not reused")

@@ -20,7 +20,13 @@ public final class RpcErrorException extends Exception {
 
     /** Rejection codes that are specific to the node, not to the transaction. */
     private static final Set<String> NODE_REFUSALS = Set.of(
-            "DISK_FULL", "LEFT_BEHIND", "MEMPOOL_FULL", "OVERLOADED", "STOPPED", "UNCHECKED", "UPGRADE_REQUIRED");
+            "DISK_FULL",
+            "LEFT_BEHIND",
+            "MEMPOOL_FULL",
+            "OVERLOADED",
+            "STOPPED",
+            "VERIFICATION_ERROR",
+            "UPGRADE_REQUIRED");
 
     private final int code;
     private final transient JsonNode data;

@@ -174,8 +174,8 @@ class FailoverTest {
     @ValueSource(strings = {"'code':-32603", "'code':-32005,'data':{'txId':'a'}"})
     void aRefusalDoesNotHideAnErrorAfterWhichTheTransactionMayExecute(String error) throws Exception {
         String open = node("'error':{'message':'open'," + error + "}").url();
-        String refusing =
-                node("'error':{'code':-32001,'data':{'code':'SENDER_SHARE'}}").url();
+        String refusing = node("'error':{'code':-32001,'data':{'code':'TOO_MANY_PENDING'}}")
+                .url();
         for (QuorateClient client : List.of(
                 QuorateClient.at(open, refusing), QuorateClient.at(node(FULL).url(), open))) {
             assertThatThrownBy(() -> client.submit(transaction, Duration.ZERO)).hasMessage("open");

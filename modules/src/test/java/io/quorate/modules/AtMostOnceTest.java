@@ -44,8 +44,8 @@ class AtMostOnceTest {
         Transaction transaction = chain.transaction(ANNA, OPERATION);
         chain.block(transaction);
 
-        assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
-        assertThat(invalid(chain.time(), List.of(transaction))).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
+        assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
+        assertThat(invalid(chain.time(), List.of(transaction))).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
     }
 
     @Test
@@ -53,7 +53,7 @@ class AtMostOnceTest {
         Transaction transaction = chain.transaction(ANNA, new KvOperation.DeleteValue("missing", Optional.empty()));
         chain.block(transaction);
 
-        assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
+        assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
     }
 
     @Test
@@ -61,7 +61,7 @@ class AtMostOnceTest {
         Transaction transaction = chain.transaction(ANNA, OPERATION);
 
         assertThat(invalid(chain.time(), List.of(transaction, transaction)))
-                .isEqualTo(RejectionCode.ALREADY_KNOWN.name());
+                .isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
         assertThat(chain.ledger().checkInclusion(chain.state(), chain.time(), transaction))
                 .isEmpty();
     }
@@ -99,9 +99,9 @@ class AtMostOnceTest {
         while (chain.time().plus(Duration.ofMinutes(5)).compareTo(transaction.expiry()) <= 0) {
             BlockTime next = chain.time().plus(Duration.ofMinutes(5));
             chain.block(next, List.of(chain.transaction(ANNA, next, OPERATION)));
-            assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
+            assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
         }
-        assertThat(rejection(transaction.expiry(), transaction)).isEqualTo(RejectionCode.ALREADY_KNOWN.name());
+        assertThat(rejection(transaction.expiry(), transaction)).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
     }
 
     @Test
@@ -212,8 +212,8 @@ class AtMostOnceTest {
         assertThat(chain.ledger().execute(state, chain.context(chain.time()), List.of(fresh, executed)))
                 .isInstanceOfSatisfying(
                         Application.Outcome.Invalid.class,
-                        invalid ->
-                                assertThat(invalid.rejection().code()).isEqualTo(RejectionCode.ALREADY_KNOWN.name()));
+                        invalid -> assertThat(invalid.rejection().code())
+                                .isEqualTo(RejectionCode.ALREADY_EXECUTED.name()));
     }
 
     /** A pruning store drops it from the index. If it were not listed, a client would be told that it never executed. */

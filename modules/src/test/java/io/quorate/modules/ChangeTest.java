@@ -111,7 +111,7 @@ class ChangeTest {
         }
         String last = many[(int) ActivationQueue.CAPACITY];
 
-        assertThat(chain.fail(last, StakingChain.join(last))).isEqualTo("LINE_FULL");
+        assertThat(chain.fail(last, StakingChain.join(last))).isEqualTo("ACTIVATION_QUEUE_FULL");
 
         chain.endEpoch();
         chain.succeed(last, StakingChain.join(last));
@@ -132,7 +132,7 @@ class ChangeTest {
         chain.accuse(chain.invalidProposal("b", ONE, 3));
         assertThat(chain.fail("b", new Leave())).isEqualTo("JAILED");
         chain.accuse(chain.equivocation("b", ONE, 3));
-        assertThat(chain.fail("b", new Leave())).isEqualTo("JAILED_FOR_GOOD");
+        assertThat(chain.fail("b", new Leave())).isEqualTo("TOMBSTONED");
     }
 
     // ---- the activation queue

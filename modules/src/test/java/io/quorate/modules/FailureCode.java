@@ -55,7 +55,7 @@ enum FailureCode {
     /** The sender has no stake, or is not a validator. */
     NOT_A_VALIDATOR,
     /** The sender is jailed for good. */
-    JAILED_FOR_GOOD,
+    TOMBSTONED,
     /** The sender is jailed and has to unjail first. */
     JAILED,
     /** The sender has a pending change: it waits in the queue, or its key is being rotated. */
@@ -67,7 +67,7 @@ enum FailureCode {
     /** The sender has no stake left. */
     NO_STAKE,
     /** The queue of validators that wait to join is full. */
-    LINE_FULL,
+    ACTIVATION_QUEUE_FULL,
     /** The consensus key belongs, or once belonged, to a validator. */
     KEY_TAKEN,
     /** The consensus key is not canonical or not of full order. */

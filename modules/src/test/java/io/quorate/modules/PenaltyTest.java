@@ -41,12 +41,12 @@ class PenaltyTest {
         chain.accuse(chain.equivocation("d", ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(950);
-        assertThat(chain.status("d")).isEqualTo(ValidatorStatus.JAILED_FOR_GOOD);
+        assertThat(chain.status("d")).isEqualTo(ValidatorStatus.TOMBSTONED);
         assertThat(chain.set().size()).as("until the epoch ends").isEqualTo(4);
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:1000 b:1000 c:1000");
-        assertThat(chain.fail("d", new Unjail())).isEqualTo("JAILED_FOR_GOOD");
-        assertThat(chain.fail("d", StakingChain.join("d"))).isEqualTo("JAILED_FOR_GOOD");
+        assertThat(chain.fail("d", new Unjail())).isEqualTo("TOMBSTONED");
+        assertThat(chain.fail("d", StakingChain.join("d"))).isEqualTo("TOMBSTONED");
     }
 
     @Test
@@ -173,7 +173,7 @@ class PenaltyTest {
                 .containsExactly("a Equivocation", "a Collusion", "b Collusion", "c Collusion", "d Collusion");
         for (String name : List.of("a", "b", "c", "d")) {
             assertThat(chain.stake(name)).isZero();
-            assertThat(chain.status(name)).isEqualTo(ValidatorStatus.JAILED_FOR_GOOD);
+            assertThat(chain.status(name)).isEqualTo(ValidatorStatus.TOMBSTONED);
         }
         assertThat(chain.fail("whoever", new SubmitEvidence(chain.collusion(ONE, 10, "a", "b", "c", "d"))))
                 .isEqualTo("ALREADY_PUNISHED");
@@ -356,7 +356,7 @@ class PenaltyTest {
         chain.accuse(chain.equivocation("d", ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(950);
-        assertThat(chain.fail("d", StakingChain.join("d"))).isEqualTo("JAILED_FOR_GOOD");
+        assertThat(chain.fail("d", StakingChain.join("d"))).isEqualTo("TOMBSTONED");
     }
 
     // ---- consequences
@@ -387,7 +387,7 @@ class PenaltyTest {
                         .containsEntry("reason", "Equivocation")
                         .containsEntry("penalty", "50")
                         .containsEntry("stake", "950")
-                        .containsEntry("status", "jailed-for-good")
+                        .containsEntry("status", "tombstoned")
                         .containsEntry("view", "7"));
     }
 

@@ -153,7 +153,7 @@ final class StakingModel {
     Optional<FailureCode> join(String name, String key, String provenFor) {
         return new Reasons()
                 .add(FailureCode.NOT_A_VALIDATOR, !given.containsKey(name))
-                .add(FailureCode.JAILED_FOR_GOOD, isBanned(name))
+                .add(FailureCode.TOMBSTONED, isBanned(name))
                 .add(FailureCode.JAILED, isJailed(name))
                 .add(FailureCode.CHANGE_PENDING, waits(name))
                 .add(FailureCode.ALREADY_A_VALIDATOR, isIn(name))
@@ -173,7 +173,7 @@ final class StakingModel {
         boolean isFree = !isIn(name) && !waits(name) && !jailings.containsKey(name);
         return new Reasons()
                 .add(FailureCode.NOT_A_VALIDATOR, !keys.containsKey(name) || isFree)
-                .add(FailureCode.JAILED_FOR_GOOD, isBanned(name))
+                .add(FailureCode.TOMBSTONED, isBanned(name))
                 .add(FailureCode.JAILED, isJailed(name))
                 .add(FailureCode.CHANGE_PENDING, waits(name))
                 .orElse(() -> queue.add(new Waiting(name, Wish.LEAVE)));
@@ -183,7 +183,7 @@ final class StakingModel {
         return new Reasons()
                 .add(FailureCode.TOO_EARLY, isJailed(name) && jailings.getOrDefault(name, -1) == epoch())
                 .add(FailureCode.NOT_A_VALIDATOR, !keys.containsKey(name))
-                .add(FailureCode.JAILED_FOR_GOOD, isBanned(name))
+                .add(FailureCode.TOMBSTONED, isBanned(name))
                 .add(FailureCode.CHANGE_PENDING, waits(name))
                 .add(FailureCode.NOT_JAILED, !isJailed(name))
                 .add(FailureCode.NO_STAKE, stake(name) == 0)
@@ -194,7 +194,7 @@ final class StakingModel {
     Optional<FailureCode> rotate(String name, String old, String key) {
         return new Reasons()
                 .add(FailureCode.NOT_A_VALIDATOR, !keys.containsKey(name))
-                .add(FailureCode.JAILED_FOR_GOOD, isBanned(name))
+                .add(FailureCode.TOMBSTONED, isBanned(name))
                 .add(FailureCode.CHANGE_PENDING, nextKeys.containsKey(name))
                 .add(FailureCode.KEY_TAKEN, owners.containsKey(key))
                 .add(FailureCode.INVALID_PROOF, !old.equals(keys.get(name)))

@@ -57,7 +57,7 @@ class StakingModelTest {
         Set<FailureCode> expected = EnumSet.range(FailureCode.NOT_A_VALIDATOR, FailureCode.INVALID_EVIDENCE);
         expected.add(FailureCode.TOO_EARLY);
         // ChangeTest and PenaltyTest cover a full queue and evidence of future epochs.
-        expected.remove(FailureCode.LINE_FULL);
+        expected.remove(FailureCode.ACTIVATION_QUEUE_FULL);
         expected.remove(FailureCode.FUTURE_EVIDENCE);
         assertThat(failures).isEqualTo(expected);
     }

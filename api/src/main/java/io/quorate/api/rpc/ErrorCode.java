@@ -44,7 +44,7 @@ public enum ErrorCode {
             -32008,
             "the commit phase is still open, so a reveal would disclose the vote early; retry after data.waitMillis"),
     /** Subscriptions need a WebSocket. */
-    NO_SOCKET(-32009, "subscriptions require a WebSocket"),
+    WEBSOCKET_REQUIRED(-32009, "subscriptions require a WebSocket"),
     /** This connection, or the node, has reached its maximum number of subscriptions. */
     TOO_MANY_SUBSCRIPTIONS(-32010, "subscription limit of the connection or node reached"),
     /** A disk operation failed; the message says what to do. */

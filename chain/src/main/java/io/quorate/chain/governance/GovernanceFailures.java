@@ -12,8 +12,8 @@ public final class GovernanceFailures {
     private static final List<FailureReason> ALL = new ArrayList<>();
 
     public static final FailureReason WRONG_CHAIN = reason("WRONG_CHAIN", 0, "the owner request is for another chain");
-    public static final FailureReason NOT_THE_OWNER =
-            reason("NOT_THE_OWNER", 0, "the request is not signed by the owner key of member {}");
+    public static final FailureReason WRONG_OWNER_KEY =
+            reason("WRONG_OWNER_KEY", 0, "the request is not signed by the owner key of member {}");
     public static final FailureReason WRONG_SEQUENCE = reason(
             "WRONG_SEQUENCE",
             0,

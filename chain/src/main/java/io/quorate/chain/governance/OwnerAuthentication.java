@@ -30,7 +30,7 @@ public final class OwnerAuthentication {
     public static void requireSigned(Member member, SignedOwnerRequest signed, KeySchemes schemes) {
         if (!OwnerRequests.isSigned(signed, schemes)
                 || !Members.key(signed.getOwnerKey()).address().equals(Members.key(member.getOwner()))) {
-            throw GovernanceFailures.NOT_THE_OWNER.reject(member.getName());
+            throw GovernanceFailures.WRONG_OWNER_KEY.reject(member.getName());
         }
     }
 }

@@ -138,12 +138,12 @@ public final class EpochEnd {
     }
 
     /**
-     * Order in which jailed validators are kept: those not jailed for good first, then by stake; the first of equals
+     * Order in which jailed validators are kept: those that may return first, then by stake; the first of equals
      * wins.
      */
     private static BigInteger rank(Member member) {
         BigInteger stake = BigInteger.valueOf(member.account.stake().units());
-        return member.account.status() == ValidatorStatus.JAILED_FOR_GOOD ? stake : stake.setBit(63);
+        return member.account.status().isPermanent() ? stake : stake.setBit(63);
     }
 
     // validators.md, Change: in ledger order while the power that joins and leaves is within W/3; the first entry is

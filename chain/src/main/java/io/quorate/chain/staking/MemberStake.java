@@ -42,9 +42,8 @@ public final class MemberStake {
     public static void set(StakingContext context, Member member, VotingPower stake) {
         Overlay state = context.state();
         Optional<ValidatorAccount> known = account(state, member);
-        if (known.filter(account -> account.status() == ValidatorStatus.JAILED_FOR_GOOD)
-                .isPresent()) {
-            throw StakingFailures.MEMBER_JAILED_FOR_GOOD.reject(member.getName());
+        if (known.filter(account -> account.status().isPermanent()).isPresent()) {
+            throw StakingFailures.MEMBER_TOMBSTONED.reject(member.getName());
         }
         long difference =
                 stake.units() - known.map(account -> account.stake().units()).orElse(0L);
@@ -74,7 +73,7 @@ public final class MemberStake {
         context.emit(STAKE_SET, fields);
     }
 
-    /** Jails the validator of a member for good. It stays in the set until the epoch ends, and stays slashable. */
+    /** Removes the validator of a member permanently. It stays in the set until the epoch ends, and stays slashable. */
     public static void expel(StakingContext context, Member member) {
         Optional<ValidatorAccount> found = account(context.state(), member);
         if (found.isEmpty()) {
@@ -89,7 +88,7 @@ public final class MemberStake {
             throw StakingFailures.LAST_VALIDATOR.reject(member.getName());
         }
         account.membershipEntry().ifPresent(position -> ActivationQueue.remove(context.state(), position));
-        account.jailedIn(context.block().epoch(), true).store(context.state());
+        account.expelledIn(context.block().epoch()).store(context.state());
     }
 
     /** Queues the member's validator to leave the set. */
@@ -108,8 +107,8 @@ public final class MemberStake {
     /** Replaces the consensus key from the next set on, without the old key. It overrides a pending rotation. */
     public static void replaceKey(StakingContext context, Member member, PublicKey key) {
         ValidatorAccount account = StakingRules.validator(context, Members.key(member.getAccount()));
-        if (account.status() == ValidatorStatus.JAILED_FOR_GOOD) {
-            throw StakingFailures.MEMBER_JAILED_FOR_GOOD.reject(member.getName());
+        if (account.status().isPermanent()) {
+            throw StakingFailures.MEMBER_TOMBSTONED.reject(member.getName());
         }
         reserveKey(context, member, key);
         account.with(new ValidatorAccount.Keys(account.keys().orElseThrow().current(), Optional.of(key)))

@@ -16,10 +16,10 @@ public final class StakingFailures {
     public static final FailureReason VALIDATOR_LEFT = reason("NOT_A_VALIDATOR", 1, "the sender has left");
     public static final FailureReason NOT_A_VALIDATOR = reason("NOT_A_VALIDATOR", 2, "the sender is not a validator");
 
-    public static final FailureReason SENDER_JAILED_FOR_GOOD =
-            reason("JAILED_FOR_GOOD", 0, "the sender equivocated and is jailed for good");
-    public static final FailureReason MEMBER_JAILED_FOR_GOOD =
-            reason("JAILED_FOR_GOOD", 1, "the validator of member {} is jailed for good");
+    public static final FailureReason SENDER_TOMBSTONED =
+            reason("TOMBSTONED", 0, "the sender's validator signed conflicting messages, and is jailed permanently");
+    public static final FailureReason MEMBER_TOMBSTONED =
+            reason("TOMBSTONED", 1, "the validator of member {} is jailed permanently");
     public static final FailureReason JAILED = reason("JAILED", 0, "the sender is jailed: send Unjail first");
     public static final FailureReason ACTIVATION_PENDING =
             reason("CHANGE_PENDING", 0, "the sender has a change in the activation queue until the epoch ends");
@@ -31,8 +31,8 @@ public final class StakingFailures {
     public static final FailureReason RETURN_NEEDS_PROPOSAL =
             reason("MEMBER_LEFT", 0, "the member has left: it may return once a proposal has set its stake");
     public static final FailureReason NO_STAKE = reason("NO_STAKE", 0, "the sender has no stake left");
-    public static final FailureReason LINE_FULL =
-            reason("LINE_FULL", 0, "the activation queue is full with {} entries: retry in the next epoch");
+    public static final FailureReason ACTIVATION_QUEUE_FULL =
+            reason("ACTIVATION_QUEUE_FULL", 0, "the activation queue is full with {} entries: retry in the next epoch");
     public static final FailureReason KEY_TAKEN =
             reason("KEY_TAKEN", 0, "the consensus key belongs, or once belonged, to another validator");
     public static final FailureReason NEW_KEY_TAKEN =

@@ -98,7 +98,7 @@ public final class StakingRules {
         ValidatorAccount account = ValidatorAccount.find(context.state(), account(context, Role.OPERATOR))
                 .orElseThrow(() -> StakingFailures.NO_STAKE_ACCOUNT.reject());
         switch (account.status()) {
-            case JAILED_FOR_GOOD -> throw banned();
+            case TOMBSTONED, EXPELLED -> throw tombstoned();
             case JAILED -> throw jailed();
             case JOINING, LEAVING, UNJAILING -> throw pending();
             case ACTIVE -> throw StakingFailures.ALREADY_A_VALIDATOR.reject();
@@ -130,7 +130,7 @@ public final class StakingRules {
     static Result leave(StakingContext context, PublicKey key) {
         ValidatorAccount account = validator(context, key);
         switch (account.status()) {
-            case JAILED_FOR_GOOD -> throw banned();
+            case TOMBSTONED, EXPELLED -> throw tombstoned();
             case JAILED -> throw jailed();
             case JOINING, LEAVING, UNJAILING -> throw pending();
             case OUT -> throw StakingFailures.VALIDATOR_LEFT.reject();
@@ -143,7 +143,7 @@ public final class StakingRules {
     private static Result unjail(StakingContext context) {
         ValidatorAccount account = validator(context, account(context, Role.OPERATOR));
         switch (account.status()) {
-            case JAILED_FOR_GOOD -> throw banned();
+            case TOMBSTONED, EXPELLED -> throw tombstoned();
             case JOINING, LEAVING, UNJAILING -> throw pending();
             case OUT, ACTIVE -> throw StakingFailures.NOT_JAILED.reject();
             case JAILED -> {
@@ -158,8 +158,8 @@ public final class StakingRules {
 
     private static Result rotate(StakingContext context, RotateKey rotate) {
         ValidatorAccount account = validator(context, account(context, Role.OPERATOR));
-        if (account.status() == ValidatorStatus.JAILED_FOR_GOOD) {
-            throw banned();
+        if (account.status().isPermanent()) {
+            throw tombstoned();
         }
         Keys keys = account.keys().orElseThrow();
         if (keys.next().isPresent()) {
@@ -214,13 +214,13 @@ public final class StakingRules {
             throw StakingFailures.NO_STAKE.reject();
         }
         if (ActivationQueue.of(context.state()).isFull()) {
-            throw StakingFailures.LINE_FULL.reject(ActivationQueue.CAPACITY);
+            throw StakingFailures.ACTIVATION_QUEUE_FULL.reject(ActivationQueue.CAPACITY);
         }
     }
 
     // validators.md, Change: a jailing binds the stake's account
-    private static RejectedException banned() {
-        return StakingFailures.SENDER_JAILED_FOR_GOOD.reject();
+    private static RejectedException tombstoned() {
+        return StakingFailures.SENDER_TOMBSTONED.reject();
     }
 
     private static RejectedException jailed() {

@@ -120,11 +120,20 @@ public record ValidatorAccount(
         return new ValidatorAccount(account, name, keys, stake, score, status, jailed, membershipEntry, number);
     }
 
-    /** The same after a jailing in this epoch, until it unjails or permanently. */
+    /** The same after a jailing in this epoch, until it unjails or permanently. A permanent status is kept. */
     public ValidatorAccount jailedIn(Epoch epoch, boolean permanent) {
-        ValidatorStatus to = permanent || status == ValidatorStatus.JAILED_FOR_GOOD
-                ? ValidatorStatus.JAILED_FOR_GOOD
-                : ValidatorStatus.JAILED;
+        if (status.isPermanent()) {
+            return removedIn(epoch, status);
+        }
+        return removedIn(epoch, permanent ? ValidatorStatus.TOMBSTONED : ValidatorStatus.JAILED);
+    }
+
+    /** The same after its member was expelled in this epoch. */
+    public ValidatorAccount expelledIn(Epoch epoch) {
+        return removedIn(epoch, ValidatorStatus.EXPELLED);
+    }
+
+    private ValidatorAccount removedIn(Epoch epoch, ValidatorStatus to) {
         return new ValidatorAccount(account, name, keys, stake, score, to, epoch, Optional.empty(), powerEntry);
     }
 

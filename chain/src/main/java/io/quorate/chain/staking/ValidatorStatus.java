@@ -16,8 +16,10 @@ public enum ValidatorStatus {
     JAILED(4),
     /** Was jailed, waits in the queue to return to the set. */
     UNJAILING(5),
-    /** Jailed for good. */
-    JAILED_FOR_GOOD(6);
+    /** Jailed permanently, because the validator signed conflicting messages. */
+    TOMBSTONED(6),
+    /** Removed permanently, because a proposal expelled its member. */
+    EXPELLED(7);
 
     private final int code;
 
@@ -29,9 +31,14 @@ public enum ValidatorStatus {
         return code;
     }
 
-    /** Whether the account is excluded from the next set by a jailing. */
+    /** Whether the account is excluded from the next set by a jailing or an expulsion. */
     public boolean isJailed() {
-        return this == JAILED || this == JAILED_FOR_GOOD;
+        return this == JAILED || isPermanent();
+    }
+
+    /** Whether the account can never return to the set. */
+    public boolean isPermanent() {
+        return this == TOMBSTONED || this == EXPELLED;
     }
 
     /** Whether the account waits in the queue to enter or leave the set. */
@@ -41,6 +48,6 @@ public enum ValidatorStatus {
 
     /** The display name. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return name().toLowerCase(Locale.ROOT);
     }
 }

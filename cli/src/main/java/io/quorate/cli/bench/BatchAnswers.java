@@ -65,7 +65,7 @@ final class BatchAnswers {
         if (receipt.isMissingNode() && result.path("id").isTextual()) {
             return new TransactionOutcome.Failed(
                     switch (result.path("status").asText()) {
-                        case "EXECUTED" -> RejectionCode.ALREADY_KNOWN.name();
+                        case "EXECUTED" -> RejectionCode.ALREADY_EXECUTED.name();
                         case "EXPIRED", "UNKNOWN" -> RejectionCode.EXPIRED.name();
                         default -> ErrorCode.NOT_FINAL_IN_TIME.name();
                     });

@@ -89,7 +89,7 @@ public final class ClusterNode implements AutoCloseable {
         BlockTime expiry = new BlockTime(System.currentTimeMillis()).plus(TRANSACTION_LIFETIME);
         return submit(new TransactionBuilder(node.genesis().chain(), expiry)
                 .add(operation)
-                .sign(node.keys().account().signer()));
+                .sign(node.keys().operator().signer()));
     }
 
     /**

@@ -151,7 +151,7 @@ class GovernanceRpcTest {
                 .setApprove(owners.proposal(setStake("alice", 5)))
                 .build();
 
-        assertThat(refusal(owners.request("alice", BOB, 1, approve))).isEqualTo("NOT_THE_OWNER");
+        assertThat(refusal(owners.request("alice", BOB, 1, approve))).isEqualTo("WRONG_OWNER_KEY");
         assertThat(refusal(owners.request("alice", ALICE, 2, approve))).isEqualTo("WRONG_SEQUENCE");
         assertThat(refusal(owners.request("dave", DAVE, 1, approve))).isEqualTo("UNKNOWN_MEMBER");
         assertThat(rpc.error("member.submit", "['ff','00','00']").get("code").intValue())

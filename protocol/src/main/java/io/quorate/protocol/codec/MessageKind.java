@@ -2,35 +2,34 @@ package io.quorate.protocol.codec;
 
 import io.quorate.protocol.types.Message;
 import java.util.List;
+import java.util.Locale;
 
 /** The kinds of messages. Size limits and metrics are kept per kind. The number is the field in {@code wire.proto}. */
 public enum MessageKind {
-    PROPOSAL(1, "propose"),
-    VOTE(2, "vote"),
-    CERTIFICATE(3, "certificate"),
+    PROPOSAL(1),
+    VOTE(2),
+    CERTIFICATE(3),
     /** {@link Message.TransactionsMessage}. */
-    TRANSACTIONS(4, "pass"),
-    STATUS(5, "status"),
-    VOTE_REQUEST(6, "vote-request"),
-    BLOCK_REQUEST(7, "block-request"),
-    RANGE_REQUEST(8, "range-request"),
+    TRANSACTIONS(4),
+    STATUS(5),
+    VOTE_REQUEST(6),
+    BLOCK_REQUEST(7),
+    RANGE_REQUEST(8),
     /** {@link Message.BlockResponse}. */
-    BLOCK_RESPONSE(9, "deliver"),
+    BLOCK_RESPONSE(9),
     /** {@link Message.EvidenceMessage}. */
-    EVIDENCE(10, "accuse"),
-    HISTORY_REQUEST(11, "history-request"),
-    HISTORY_RESPONSE(12, "history-response"),
-    SNAPSHOT(13, "snapshot");
+    EVIDENCE(10),
+    HISTORY_REQUEST(11),
+    HISTORY_RESPONSE(12),
+    SNAPSHOT(13);
 
     private static final int LENGTH_DELIMITED = 2;
     private static final List<MessageKind> ALL = List.of(values());
 
     private final int number;
-    private final String label;
 
-    MessageKind(int number, String label) {
+    MessageKind(int number) {
         this.number = number;
-        this.label = label;
     }
 
     int number() {
@@ -39,7 +38,7 @@ public enum MessageKind {
 
     /** The name in metrics and logs. */
     public String label() {
-        return label;
+        return name().toLowerCase(Locale.ROOT);
     }
 
     /** The first byte of every encoded message of this kind: a protobuf tag. */

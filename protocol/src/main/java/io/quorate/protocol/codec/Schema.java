@@ -97,13 +97,13 @@ final class Schema {
 
         add(
                 MessageKind.PROPOSAL,
-                MessageShape.of("propose", Field.message(1, proposal), Field.message(2, certificate)));
+                MessageShape.of("proposal message", Field.message(1, proposal), Field.message(2, certificate)));
         add(MessageKind.VOTE, vote);
         add(MessageKind.CERTIFICATE, certificate);
         add(
                 MessageKind.TRANSACTIONS,
                 MessageShape.of(
-                        "pass",
+                        "transactions",
                         Field.message(1, round),
                         Field.bytes(2, limits.evidenceTransaction(), Limits.MAX_FORWARDED)));
         add(
@@ -121,7 +121,8 @@ final class Schema {
         add(MessageKind.RANGE_REQUEST, MessageShape.of("range request", Field.number(1), Field.number(2)));
         add(
                 MessageKind.BLOCK_RESPONSE,
-                MessageShape.of("deliver", Field.message(1, block), Field.message(2, certificate), Field.number(3)));
+                MessageShape.of(
+                        "block response", Field.message(1, block), Field.message(2, certificate), Field.number(3)));
         add(MessageKind.EVIDENCE, evidence);
         MessageShape query = MessageShape.of(
                 "history query",

@@ -152,14 +152,14 @@ public final class Mempool {
         Usage usage = usageWith(entry);
         if (usage.count() > config.senderTransactions() || usage.bytes() > config.senderBytes()) {
             return rejected(
-                    RejectionCode.SENDER_SHARE,
+                    RejectionCode.TOO_MANY_PENDING,
                     "with this one the sender would have " + usage.count() + " transactions of " + usage.bytes()
                             + " bytes pending, its quota is " + config.senderTransactions() + " of "
                             + config.senderBytes());
         }
         if (usage.accusations() > MAX_EVIDENCE_PER_SENDER) {
             return rejected(
-                    RejectionCode.SENDER_SHARE,
+                    RejectionCode.TOO_MANY_PENDING,
                     "the sender has " + MAX_EVIDENCE_PER_SENDER
                             + " transactions with evidence pending, which is its quota");
         }
@@ -220,7 +220,7 @@ public final class Mempool {
                     lane.toEvictFor(entry, lane.count() >= LANE_TRANSACTIONS ? Measure.COUNT : Measure.BYTES);
             if (evicted.isEmpty()) {
                 return rejected(
-                        RejectionCode.SENDER_SHARE,
+                        RejectionCode.TOO_MANY_PENDING,
                         "member " + entry.share().member() + " has " + lane.count()
                                 + " owner requests, revocations or evidence pending, and its lane is full");
             }

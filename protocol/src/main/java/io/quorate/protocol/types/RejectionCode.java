@@ -4,10 +4,10 @@ package io.quorate.protocol.types;
 public enum RejectionCode implements Rejection.Code {
     EXPIRED("its expiry has passed"),
     EXPIRY_TOO_FAR("its expiry is more than an hour ahead"),
-    ALREADY_KNOWN("it has executed before"),
+    ALREADY_EXECUTED("it has executed before"),
     TOO_LONG("it exceeds the size limit; split it"),
     MEMPOOL_FULL("the mempool is full, or its backlog exceeds two seconds of throughput; retry in a few seconds"),
-    SENDER_SHARE("the sender has too many pending transactions; wait until some are final"),
+    TOO_MANY_PENDING("the sender has too many pending transactions; wait until some are final"),
     BUDGET_EXHAUSTED(
             "the member has used up its storage budget; every node refuses it until data.retryAfterMillis have passed"),
     DISK_FULL(
@@ -17,7 +17,7 @@ public enum RejectionCode implements Rejection.Code {
     UPGRADE_REQUIRED("the node lacks an upgrade; use another node"),
     STOPPED("the node has stopped; use another node"),
     MALFORMED_QUERY("the query cannot be decoded, or its module finds it malformed"),
-    UNCHECKED("verifying it caused an internal error; use another node"),
+    VERIFICATION_ERROR("verifying it caused an internal error; use another node"),
     INTERNAL("checking or executing it caused an internal error; see the node's log");
 
     private final String meaning;

@@ -153,7 +153,7 @@ class MempoolTest {
         }
         Transaction more = accusation(accuser, 1_000);
         assertThat(code(mempool.add(Verified.trusted(more), GUEST, Optional.empty(), 0)))
-                .isEqualTo("SENDER_SHARE");
+                .isEqualTo("TOO_MANY_PENDING");
 
         while (mempool.count() < Mempool.MAX_EVIDENCE) {
             assertThat(mempool.add(
@@ -210,7 +210,7 @@ class MempoolTest {
         mempool.add(Verified.trusted(first), GUEST, Optional.empty(), 0);
         mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), GUEST, Optional.empty(), 0);
         assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), GUEST, Optional.empty(), 0)))
-                .isEqualTo("SENDER_SHARE");
+                .isEqualTo("TOO_MANY_PENDING");
         assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 1)), GUEST, Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
 
@@ -234,7 +234,7 @@ class MempoolTest {
         assertThat(mempool.count()).isLessThan(25);
         assertThat(code(mempool.add(
                         Verified.trusted(samples.transaction(anna, 1, 20_000)), GUEST, Optional.empty(), 0)))
-                .isEqualTo("SENDER_SHARE");
+                .isEqualTo("TOO_MANY_PENDING");
         assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 20_000)), GUEST, Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
     }
@@ -381,7 +381,7 @@ class MempoolTest {
                     .toList();
             if (ofSender.size() == config.senderTransactions()
                     || sizeOf(ofSender) + transaction.size() > config.senderBytes()) {
-                return "SENDER_SHARE";
+                return "TOO_MANY_PENDING";
             }
             if (held.size() == config.transactions() || bytes() + transaction.size() > config.bytes()) {
                 return "MEMPOOL_FULL";

@@ -66,7 +66,7 @@ class LogApplication implements Application {
         for (Transaction transaction : transactions) {
             Optional<Rejection> rejection = checkInclusion(parent, context.time(), transaction);
             if (rejection.isPresent() || changes.containsKey(seen(transaction.id()))) {
-                return new Outcome.Invalid(rejection.orElse(new Rejection("ALREADY_KNOWN", "twice in the block")));
+                return new Outcome.Invalid(rejection.orElse(new Rejection("ALREADY_EXECUTED", "twice in the block")));
             }
             changes.put(seen(transaction.id()), Optional.of(new byte[] {1}));
             for (byte[] operation : transaction.operations()) {
@@ -101,7 +101,7 @@ class LogApplication implements Application {
     @Override
     public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
         if (parent.get(seen(transaction.id())).isPresent()) {
-            return Optional.of(new Rejection("ALREADY_KNOWN", "it was executed"));
+            return Optional.of(new Rejection("ALREADY_EXECUTED", "it was executed"));
         }
         return time.isAfter(transaction.expiry())
                 ? Optional.of(new Rejection("EXPIRED", "it has expired"))

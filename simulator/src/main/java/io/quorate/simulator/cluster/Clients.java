@@ -48,7 +48,7 @@ final class Clients {
 
     private static final List<String> TEMPORARY_REFUSALS = List.of(
             RejectionCode.MEMPOOL_FULL.name(),
-            RejectionCode.SENDER_SHARE.name(),
+            RejectionCode.TOO_MANY_PENDING.name(),
             RejectionCode.BUDGET_EXHAUSTED.name());
 
     private static final long LIFETIME_MILLIS = 600_000;

@@ -42,7 +42,7 @@ public final class SubscriptionMethods {
 
     @RpcFunction(
             value = "subscribe",
-            errors = {ErrorCode.NO_SOCKET, ErrorCode.TOO_MANY_SUBSCRIPTIONS},
+            errors = {ErrorCode.WEBSOCKET_REQUIRED, ErrorCode.TOO_MANY_SUBSCRIPTIONS},
             scope = Scope.READ)
     @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD
             + "\" {subscription, topic, height, index, event}, in order and without gaps. To resume, subscribe"
@@ -127,7 +127,7 @@ public final class SubscriptionMethods {
         };
     }
 
-    @RpcFunction(value = "unsubscribe", errors = ErrorCode.NO_SOCKET, scope = Scope.READ)
+    @RpcFunction(value = "unsubscribe", errors = ErrorCode.WEBSOCKET_REQUIRED, scope = Scope.READ)
     @Doc("WebSocket only. Cancels a subscription of this connection.")
     Unsubscribed unsubscribe(@Doc("its id") @Values(min = 1, max = 20) String subscription, Arguments call)
             throws RpcException {
@@ -139,7 +139,8 @@ public final class SubscriptionMethods {
             return message;
         }
         throw RpcError.of(
-                        ErrorCode.NO_SOCKET, "subscriptions require a WebSocket: connect to ws:// at the same address")
+                        ErrorCode.WEBSOCKET_REQUIRED,
+                        "subscriptions require a WebSocket: connect to ws:// at the same address")
                 .asException();
     }
 }

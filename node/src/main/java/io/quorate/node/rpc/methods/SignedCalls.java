@@ -33,8 +33,8 @@ public final class SignedCalls {
 
     /** Refusals caused by the client. All others count as failures of the node. */
     private static final Set<String> CLIENT_FAULTS = Set.of(
-            RejectionCode.ALREADY_KNOWN.name(),
-            RejectionCode.SENDER_SHARE.name(),
+            RejectionCode.ALREADY_EXECUTED.name(),
+            RejectionCode.TOO_MANY_PENDING.name(),
             RejectionCode.BUDGET_EXHAUSTED.name());
 
     private final NodeService node;

@@ -41,7 +41,7 @@ final class TransactionMethods {
 
     /** The mempool also returns these codes for a transaction that has already executed. */
     private static final Set<String> MAYBE_EXECUTED =
-            Set.of(RejectionCode.ALREADY_KNOWN.name(), RejectionCode.EXPIRED.name());
+            Set.of(RejectionCode.ALREADY_EXECUTED.name(), RejectionCode.EXPIRED.name());
 
     private final NodeService node;
     private final TransactionSubmitter submitter;

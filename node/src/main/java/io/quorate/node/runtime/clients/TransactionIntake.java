@@ -34,7 +34,7 @@ public final class TransactionIntake implements Observer {
             new Rejection(RejectionCode.OVERLOADED, "the node is overloaded: retry shortly");
 
     private static final Rejection VERIFICATION_FAILED = new Rejection(
-            RejectionCode.UNCHECKED,
+            RejectionCode.VERIFICATION_ERROR,
             "internal error while verifying the transaction (see the node's log): try another node");
 
     private static final Rejection FULL = new Rejection(

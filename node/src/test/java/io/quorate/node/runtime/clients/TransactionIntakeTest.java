@@ -130,7 +130,7 @@ class TransactionIntakeTest {
                 id -> false);
         assertThat(transactionIntake.submit(List.of(transaction())).get(0).join())
                 .map(Rejection::code)
-                .hasValue("UNCHECKED");
+                .hasValue("VERIFICATION_ERROR");
     }
 
     @Test

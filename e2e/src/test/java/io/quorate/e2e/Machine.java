@@ -56,7 +56,7 @@ final class Machine implements AutoCloseable {
     /** Runs {@code quorate testnet}, and gives each machine its owner key and the local addresses of the others. */
     static List<Machine> testnet(Path directory, int validators, String options) throws IOException {
         Path net = directory.resolve("net");
-        Commands.succeed("testnet --validators " + validators + " --output " + net + options);
+        Commands.succeed("testnet --validators " + validators + " --out " + net + options);
         List<Machine> machines = new ArrayList<>();
         for (int number = 1; number <= validators; number++) {
             machines.add(new Machine(net, "validator-" + number));

@@ -101,7 +101,7 @@ class PostQuantumTest {
 
             QuorateClient client = new QuorateClient(
                     RpcClient.at(first.client().url().toString()).connection());
-            try (WriteLoad load = new WriteLoad(client, first.name(), first.key("data/keystore/account.json"))) {
+            try (WriteLoad load = new WriteLoad(client, first.name(), first.key("data/keystore/operator.json"))) {
                 for (Machine machine : machines) {
                     assertThat(machine.succeed("key rotate"))
                             .containsPattern("key [0-9a-f]{3968} is active from epoch \\d+");

@@ -244,7 +244,7 @@ class ReceiptsTest {
             machine.succeed(
                     "key generate --purpose instance --name program --base-path my-data --passphrase-file passphrase");
             machine.succeed(
-                    "register program --prefix deploy --key my-data/keystore/program.json --passphrase-file passphrase");
+                    "instance register program --prefix deploy --key-file my-data/keystore/program.json --passphrase-file passphrase");
             machine.succeed("token create program --scope submit --out " + machine.file("token"));
 
             Programs.Ran ran = Shell.in(machine.file(""))

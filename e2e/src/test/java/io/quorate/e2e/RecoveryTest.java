@@ -195,7 +195,9 @@ class RecoveryTest {
                         .at("/decision/status")
                         .asText()
                         .equals("REVEALING"));
-        assertThat(one.succeed("decision reveal --instance ann --decision chair --ballots ballots --old-chain old-genesis.json"))
+        assertThat(
+                        one.succeed(
+                                "decision reveal --instance ann --decision chair --ballots ballots --old-chain old-genesis.json"))
                 .contains("decided: \"red\"");
 
         one.close();

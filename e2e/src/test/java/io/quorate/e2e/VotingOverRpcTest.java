@@ -218,7 +218,8 @@ class VotingOverRpcTest {
         succeeds("instance register tardy" + own);
         succeeds("decision open vault --secret --total-instances 1 --commits-until 10s --reveals-until 10m" + own);
         String ballot = " --instance owned --decision vault" + own + " --ballots ";
-        assertThat(succeeds("decision commit --value gold" + ballot + file("kept"))).contains("commitment 1 on \"vault\"");
+        assertThat(succeeds("decision commit --value gold" + ballot + file("kept")))
+                .contains("commitment 1 on \"vault\"");
         succeeds("decision open brief --secret --total-instances 2 --commits-until 10s --reveals-until 11s" + own);
         String brief = " --instance owned --decision brief" + own + " --ballots " + file("briefs");
         succeeds("decision commit --value gold" + brief);

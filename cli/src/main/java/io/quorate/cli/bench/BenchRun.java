@@ -220,7 +220,7 @@ record BenchRun(
                 .findFirst()
                 .orElseGet(SignatureSchemes::ed25519);
         return Stream.of(DevelopmentKeys.values())
-                .map(keys -> keys.account(scheme).signer())
+                .map(keys -> keys.operator(scheme).signer())
                 .toList();
     }
 

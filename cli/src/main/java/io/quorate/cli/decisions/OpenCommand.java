@@ -138,8 +138,8 @@ final class OpenCommand extends ClientCommand<Changed> {
         if (local.isPresent()) {
             CallerNamespace own = local.get().namespace();
             Operation operation = OperationJson.read(rules.put("operation", "openDecision"), own);
-            SigningClient.Done done = account.get().perform(operation);
-            return account.get().answer(own.completeTopic(decision), done);
+            SigningClient.Done done = local.get().perform(operation);
+            return local.get().answer(own.completeTopic(decision), done);
         }
         return client.call("system.quorum.open", rules, Changed.class);
     }

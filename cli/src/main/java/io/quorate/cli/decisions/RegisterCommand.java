@@ -92,7 +92,7 @@ final class RegisterCommand extends ClientCommand<Registered> {
         if (local.isEmpty()) {
             return client.call("system.register", parameters, Registered.class);
         }
-        return registerOwnKey(account.get(), client.call("system.identity", Identity.class), parameters);
+        return registerOwnKey(local.get(), client.call("system.identity", Identity.class), parameters);
     }
 
     /** The key only proves its possession; the node's operator key sends the transaction. */

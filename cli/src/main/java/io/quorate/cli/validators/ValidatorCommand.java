@@ -132,10 +132,10 @@ public final class ValidatorCommand {
 
     private static MemberLine memberOf(SigningClient operator) throws InterruptedException {
         return new GovernanceClient(operator.client())
-                .findMember(operator.account().publicKey())
+                .findMember(operator.signer().publicKey())
                 .map(MemberDetails::member)
                 .orElseThrow(() -> OperatorException.failure(
-                        "the operator key " + operator.account().publicKey().address()
+                        "the operator key " + operator.signer().publicKey().address()
                                 + " is not an active key of a member: see quorate member list"));
     }
 
@@ -157,8 +157,8 @@ public final class ValidatorCommand {
         SigningClient operator = new SigningClient(node.client(), keys.operator(terminal, scheme.scheme()));
         return printPending(
                 node,
-                account,
-                memberOf(account).account(),
+                operator,
+                memberOf(operator).account(),
                 new StakingOperation.Unjail(),
                 "the validator is active again");
     }

@@ -712,6 +712,7 @@
               <configuration>
                 <systemPropertyVariables>
                   <blocks>1000000</blocks>
+                  <corpus.seeds>300</corpus.seeds>
                   <decisions>100</decisions>
                   <explore.plays>3000</explore.plays>
                   <explore.states>20000</explore.states>

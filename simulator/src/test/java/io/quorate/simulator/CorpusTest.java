@@ -3,9 +3,7 @@ package io.quorate.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulator.cluster.RunResult;
-import io.quorate.simulator.fleet.GovernanceMix;
 import io.quorate.simulator.fleet.RandomMix;
-import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.util.List;
@@ -17,20 +15,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every invariant holds for the first seeds of the generator, and for the stored scenarios that once failed.
- * {@code -Dstore=NAME -Dstore.seed=SEED} adds a scenario of the soak to these; with {@code -Dstore.governance=true} it
- * is a scenario on a chain of members.
+ * {@code -Dstore=NAME -Dstore.seed=SEED} adds a scenario of the soak to these.
  */
 class CorpusTest {
     private static final long VIEWS = 30;
     private static final long SEEDS = 300;
+
+    /** The number of first seeds that are run. The profile {@code exhaustive} runs more. */
+    private static final long SAMPLE = Long.getLong("corpus.seeds", 20);
 
     /** The number of views in the soak. Another number would make another scenario of the same seed. */
     private static final long SOAK_VIEWS = 100;
 
     static Stream<Long> aSeedForEachKindOfFault() {
         return StoredScenarios.faultKinds()
-                // It has a mix of its own: see GovernanceTest.
-                .filter(kind -> kind != Fault.Governance.class)
                 .map(CorpusTest::firstSeedWith)
                 .distinct()
                 .sorted();
@@ -45,18 +43,14 @@ class CorpusTest {
 
     static LongStream otherSeeds() {
         List<Long> taken = aSeedForEachKindOfFault().toList();
-        return LongStream.range(0, SEEDS).filter(seed -> !taken.contains(seed));
+        return LongStream.range(0, SAMPLE).filter(seed -> !taken.contains(seed));
     }
 
     static List<String> regressions() throws IOException {
         String name = System.getProperty("store");
         if (name != null) {
             long seed = Long.getLong("store.seed");
-            StoredScenarios.write(
-                    "regressions/" + name,
-                    Boolean.getBoolean("store.governance")
-                            ? GovernanceMix.of(seed, SOAK_VIEWS)
-                            : RandomMix.of(seed, SOAK_VIEWS));
+            StoredScenarios.write("regressions/" + name, RandomMix.of(seed, SOAK_VIEWS));
         }
         return StoredScenarios.in("regressions");
     }

@@ -38,7 +38,7 @@ public final class StoredScenarios {
     private StoredScenarios() {}
 
     /** All kinds of {@link Fault}. */
-    static Stream<Class<?>> faultKinds() {
+    public static Stream<Class<?>> faultKinds() {
         return Stream.of(Fault.class.getDeclaredClasses())
                 .filter(kind -> kind.isRecord() && Fault.class.isAssignableFrom(kind));
     }

@@ -6,7 +6,6 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;
 import io.quorate.simulator.Simulation;
-import io.quorate.simulator.fleet.GovernanceMix;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -44,7 +43,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  quorate simulate --nodes 5 --faulty 1",
             "  quorate simulate --mix --module escrow.jar",
-            "  quorate simulate --mix --governance --seed 3",
+            "  quorate simulate --mix --seed 3",
             "  quorate simulate --nodes 7 --faulty 2 --byzantine silent,equivocate --delay wan --rounds 10",
             "  quorate simulate --nodes 4 --partition 1s..5s:0,1/2,3 --loss 0.05"
         })
@@ -126,15 +125,10 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Option(
             names = "--mix",
-            description = "Generate the validator set, network and faults from the seed, as in a soak test. Excludes"
-                    + " the options that set them; --rounds defaults to 100.")
-    private boolean mix;
-
-    @Option(
-            names = "--governance",
             description =
-                    "With --mix: on a chain of members, pass a proposal of each kind and revoke a key, while Byzantine members attempt unauthorized changes.")
-    private boolean governance;
+                    "Generate the members, network, faults and proposals from the seed, as in a soak test. Excludes"
+                            + " the options that set them; --rounds defaults to 100.")
+    private boolean mix;
 
     @Option(
             names = "--without",
@@ -222,7 +216,6 @@ public final class SimulateCommand implements Callable<Integer> {
         return new Soak(
                         terminal,
                         checkedRounds(),
-                        governance,
                         scheme,
                         json,
                         keep,
@@ -248,10 +241,7 @@ public final class SimulateCommand implements Callable<Integer> {
                             "--partition",
                             "--crashes"));
         } else {
-            requirePresent("--mix", List.of("--minutes", "--without", "--stop-after", "--governance"));
-        }
-        if (governance) {
-            requireAbsent("--governance", "has its own clients", List.of("--module"));
+            requirePresent("--mix", List.of("--minutes", "--without", "--stop-after"));
         }
         if (minutes.isPresent()) {
             requireAbsent(
@@ -307,8 +297,7 @@ public final class SimulateCommand implements Callable<Integer> {
     Scenario scenario() {
         try {
             if (mix) {
-                Scenario whole =
-                        governance ? GovernanceMix.of(seed, checkedRounds()) : RandomMix.of(seed, checkedRounds());
+                Scenario whole = RandomMix.of(seed, checkedRounds());
                 TreeSet<Integer> parts = new TreeSet<>(without);
                 if (!parts.isEmpty() && (parts.first() < 0 || parts.last() >= whole.parts())) {
                     throw new ScenarioException("--without: the parts of this mix are 0 to " + (whole.parts() - 1));
@@ -345,9 +334,7 @@ public final class SimulateCommand implements Callable<Integer> {
         options.addAll(modules.arguments());
         if (mix) {
             options.add("--mix");
-            if (governance) {
-                options.add("--governance");
-            }
+
             stopAfter.ifPresent(count -> options.addAll(List.of("--stop-after", Long.toString(count))));
             without.forEach(part -> options.addAll(List.of("--without", Integer.toString(part))));
             return options;

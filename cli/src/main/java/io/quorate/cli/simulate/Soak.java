@@ -11,7 +11,6 @@ import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.FailedSeed;
 import io.quorate.simulator.fleet.Fleet;
-import io.quorate.simulator.fleet.GovernanceMix;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.fleet.Shrinker;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -39,7 +38,7 @@ final class Soak {
 
     private final Terminal terminal;
     private final long views;
-    private final boolean governance;
+
     private final String scheme;
     private final boolean json;
     private final Optional<Path> keep;
@@ -51,7 +50,6 @@ final class Soak {
     Soak(
             Terminal terminal,
             long views,
-            boolean governance,
             String scheme,
             boolean json,
             Optional<Path> keep,
@@ -59,7 +57,7 @@ final class Soak {
             BiFunction<Scenario, RunObserver, RunResult> run) {
         this.terminal = terminal;
         this.views = views;
-        this.governance = governance;
+
         this.moduleOptions = moduleOptions;
         this.scheme = scheme;
         this.json = json;
@@ -118,7 +116,7 @@ final class Soak {
     }
 
     private Scenario scenario(long seed) {
-        return governance ? GovernanceMix.of(seed, views) : RandomMix.of(seed, views);
+        return RandomMix.of(seed, views);
     }
 
     private void printProgress(Fleet fleet, long start) {
@@ -174,9 +172,7 @@ final class Soak {
         if (!scheme.equals(ChainSettings.SIMULATED)) {
             options.addAll(List.of("--scheme", scheme));
         }
-        if (governance) {
-            options.add("--governance");
-        }
+
         options.addAll(moduleOptions);
         return options;
     }

@@ -7,7 +7,9 @@ import io.quorate.cli.CommandResult;
 import io.quorate.cli.Main;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.scenario.BehaviorKind;
+import io.quorate.simulator.scenario.Motion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -361,13 +364,16 @@ class SimulateCommandTest {
     }
 
     @Test
-    void aMixWithGovernanceCanBeReplayed() {
-        Path trace = directory.resolve("governance.trace");
+    void aMixWithMotionsCanBeReplayed() {
+        long seed = LongStream.range(0, 1_000)
+                .filter(each -> RandomMix.of(each, 10).motions().contains(new Motion.Admit(3)))
+                .findFirst()
+                .orElseThrow();
+        Path trace = directory.resolve("motions.trace");
         CommandResult result =
-                run("simulate", "--mix", "--governance", "--seed", "2", "--rounds", "10", "--trace", trace.toString());
-
+                run("simulate", "--mix", "--seed", Long.toString(seed), "--rounds", "10", "--trace", trace.toString());
         assertThat(result.status()).as(result.out()).isZero();
-        assertThat(result.out()).contains("Admit[node=4]");
+        assertThat(result.out()).contains("Admit[node=3]");
         assertThat(run("replay", trace.toString()).status()).isZero();
     }
 
@@ -417,7 +423,6 @@ class SimulateCommandTest {
                     --byzantine silent               | simulate: --byzantine needs --faulty N: the number of Byzantine nodes
                     --minutes 5                      | simulate: --minutes requires --mix
                     --without 1                      | simulate: --without requires --mix
-                    --governance                     | simulate: --governance requires --mix
                     --partition 5s..1s               | simulate: --partition 5s..1s: it ends before it begins
                     --mix --nodes 5                  | simulate: --nodes cannot be combined with --mix, which derives it from the seed
                     --mix --crashes 0                | simulate: --crashes cannot be combined with --mix, which derives it from the seed

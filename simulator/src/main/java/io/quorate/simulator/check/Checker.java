@@ -193,6 +193,11 @@ public final class Checker {
         nodes.get(node).forgotten.add(subject.round());
     }
 
+    /** Whether a node lost a vote that nobody had to report to it, so that it may be punished although it is honest. */
+    public boolean hasLostVotes(int node) {
+        return !nodes.get(node).forgotten.isEmpty();
+    }
+
     private boolean hasForgotten(int node, Round round) {
         return nodes.get(node).forgotten.contains(round);
     }

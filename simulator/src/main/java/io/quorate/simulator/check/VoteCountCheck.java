@@ -1,7 +1,10 @@
 package io.quorate.simulator.check;
 
+import io.quorate.chain.members.Members;
+import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.MembersProto;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.Ledger;
@@ -53,17 +56,31 @@ final class VoteCountCheck {
                                 transaction.sender(),
                                 Ledger.operation(transaction.operations().get(part)),
                                 Ledger.result(ok.results().get(part)));
+                    } else if (Operation.isFor(
+                            Members.MODULE, transaction.operations().get(part))) {
+                        changeInstance(transaction.operations().get(part));
                     }
                 }
             }
         }
     }
 
+    /** A member's operator key has registered an instance, given it a new key, or revoked it. */
+    private void changeInstance(byte[] operation) {
+        MembersProto.Call call = Encoding.decodeStrictly(
+                MembersProto.Call.getDefaultInstance(),
+                Operation.envelope(operation).getCall());
+        if (call.hasRegisterInstance()) {
+            owners.put(
+                    call.getRegisterInstance().getName(),
+                    Members.key(call.getRegisterInstance().getKey()).address());
+        } else {
+            owners.remove(call.getRevokeInstance().getName());
+        }
+    }
+
     private void add(PublicKey sender, Operation operation, Result result) {
-        if (operation instanceof QuorumOperation.RegisterInstance register) {
-            PublicKey owner = owners.computeIfAbsent(register.instanceId(), unknown -> sender);
-            require(owner.equals(sender), "instance " + register.instanceId() + " has two owners");
-        } else if (operation instanceof QuorumOperation.OpenDecision open) {
+        if (operation instanceof QuorumOperation.OpenDecision open) {
             require(
                     decisions.put(open.decision(), new Decision()) == null,
                     "decision " + open.decision() + " opens twice");

@@ -1,7 +1,8 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.ReadableState;
@@ -11,10 +12,16 @@ import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.MotionSteps.Step;
 import io.quorate.simulator.scenario.Motion;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 
-/** Carries out the motions of a governed chain one after the other, while trespassers try to interfere. */
+/**
+ * Carries out what takes the members several transactions, and checks each final block for what nobody decided. Motions
+ * follow one another, while trespassers try to interfere. Errands, such as the registration of instances, run beside them.
+ */
 final class Agenda {
     private static final long POLL_MICROS = 200_000;
     private static final long TRESPASS_MICROS = 500_000;
@@ -30,6 +37,12 @@ final class Agenda {
     private final MotionSteps plans;
     private final Deque<Motion> waiting = new ArrayDeque<>();
     private final Deque<Step> steps = new ArrayDeque<>();
+    /** The steps that admit members without a node. They do not wait for the motions, which may take many epochs. */
+    private final Deque<Step> admissions = new ArrayDeque<>();
+
+    /** The remaining steps of each errand. Unlike a motion, an errand need not be done when the run ends. */
+    private final List<Deque<Step>> errands = new ArrayList<>();
+
     private Height checked = Height.ZERO;
     private boolean finished;
 
@@ -52,9 +65,30 @@ final class Agenda {
         waiting.add(motion);
     }
 
+    /** Admits members without a node by one proposal, and then runs an action. */
+    void admit(List<MemberFile> files, Runnable then) {
+        admissions.addAll(plans.admitWithoutStake(files, then));
+        advance(admissions);
+    }
+
+    /** Begins an errand at once. */
+    void addErrand(List<Step> errand) {
+        Deque<Step> remaining = new ArrayDeque<>(errand);
+        errands.add(remaining);
+        advance(remaining);
+    }
+
+    /** An owner takes its validator out of the set. It returns at a time in milliseconds, or as soon after as it can. */
+    void leave(int node, long untilMillis) {
+        check.leaves(node);
+        addErrand(plans.leaveAndReturn(node, untilMillis));
+    }
+
     void start() {
         every(POLL_MICROS, this::advance);
-        every(TRESPASS_MICROS, () -> trespassers.act(newest().state()));
+        if (world.hasMotions()) {
+            every(TRESPASS_MICROS, () -> currentChain().ifPresent(chain -> trespassers.act(chain.state())));
+        }
     }
 
     private void every(long micros, Runnable action) {
@@ -71,26 +105,25 @@ final class Agenda {
             check.begins(waiting.element());
             steps.addAll(plans.of(waiting.remove()));
         }
-        // A node that has lost its power may lack a block that the members have seen.
-        while (!steps.isEmpty()
-                && isCurrent(newest())
-                && steps.element().attempt().advance(newest())) {
-            steps.remove();
+        advance(steps);
+        advance(admissions);
+        errands.forEach(this::advance);
+        errands.removeIf(Deque::isEmpty);
+    }
+
+    private void advance(Deque<Step> remaining) {
+        while (!remaining.isEmpty()
+                && currentChain().filter(remaining.element().attempt()::advance).isPresent()) {
+            remaining.remove();
         }
     }
 
-    private boolean isCurrent(BlockStore chain) {
-        return chain.head()
-                .filter(head -> !checked.isAfter(head.block().height()))
-                .isPresent();
-    }
-
-    /** The longest chain of an honest node. */
-    private BlockStore newest() {
+    /** The longest chain of an honest node. Empty if, after a power loss, it lacks a block that the members have seen. */
+    private Optional<MemoryBlockStore> currentChain() {
         return world.honest().stream()
                 .map(SimulatedNode::store)
-                .max(Comparator.comparing(store -> store.height()))
-                .orElseThrow();
+                .max(Comparator.comparing(chain -> chain.height()))
+                .filter(chain -> chain.head().isPresent() && !checked.isAfter(chain.height()));
     }
 
     /** A node has committed a block; {@code state} is the one after it. */
@@ -108,18 +141,27 @@ final class Agenda {
         }
     }
 
+    /** Whether the members have something to do that the run waits for. */
+    private boolean isBusy() {
+        return !steps.isEmpty() || !waiting.isEmpty() || !admissions.isEmpty();
+    }
+
     /** Runs until all motions are done. Call this when the network has healed. */
     void finish() {
         long end = world.queue().now() + TIMEOUT_MICROS;
-        while (!(steps.isEmpty() && waiting.isEmpty()) && !world.hasSeenEnough()) {
+        world.clients().setSlow(true);
+        while (isBusy() && !world.hasSeenEnough()) {
             world.queue().step();
-            if (world.queue().now() > end && !steps.isEmpty()) {
+            if (world.queue().now() > end && !(steps.isEmpty() && admissions.isEmpty())) {
                 throw new Violation(
                         Invariant.GOVERNANCE,
                         "at height " + checked + " the members still wait for "
-                                + steps.element().goal());
+                                + (steps.isEmpty() ? admissions : steps)
+                                        .element()
+                                        .goal());
             }
         }
+        world.clients().setSlow(false);
         finished = true;
     }
 }

@@ -1,12 +1,17 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -17,6 +22,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.simulator.check.KeyValueHistory;
+import io.quorate.simulator.cluster.MotionSteps.Step;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
@@ -40,6 +46,9 @@ final class Clients {
     private static final int STORE_CLIENTS = 4;
     private static final int MAX_RECENT = 64;
     private static final int VOTERS = 6;
+
+    /** The factor by which pauses grow while the clients are slow. */
+    private static final int SLOWDOWN = 20;
     /** All nodes have started and are connected by then. */
     private static final long DEMO_START_MICROS = 50_000;
 
@@ -56,9 +65,8 @@ final class Clients {
     private final World world;
     private final Scenario scenario;
     private final SeededRandom random;
-    private final Signer valueSender;
-    /** What the keys of {@link #valueSender} begin with. */
-    private final String namespace;
+    /** The member whose operator key and instances send most transactions, in its namespace. */
+    private final MemberKeys member;
 
     private final List<Signer> voters = new ArrayList<>();
     private final List<StoreClient> storeClients = new ArrayList<>();
@@ -73,22 +81,21 @@ final class Clients {
     private long sentValues;
     private long salt;
     private boolean busy;
+    private boolean slow;
 
     Clients(World world, SimulatedScheme scheme, SignatureScheme accounts, Scenario scenario, ModuleSetup modules) {
         this.moduleClients = new ModuleClients(world, modules, scheme);
         this.world = world;
         this.scenario = scenario;
         this.random = SeededRandom.of(scenario.seed(), "clients");
-        Optional<MemberKeys> member = world.agenda().map(any -> world.keys().steadyMember());
-        this.valueSender = member.map(MemberKeys::operator).orElseGet(() -> scheme.named("teacher"));
-        this.namespace = member.map(keys -> keys.name("")).orElse("");
+        this.member = world.keys().steadyMember();
         for (int i = 0; i < VOTERS; i++) {
             voters.add(ValidatorKeys.named(i % 2 == 0 ? accounts : scheme, "voter " + i));
         }
-        Signer owner = scheme.named("owner");
+
         for (int i = 0; i < STORE_CLIENTS; i++) {
             storeClients.add(
-                    new StoreClient(world, this, owner, history, SeededRandom.of(scenario.seed(), "store " + i), i));
+                    new StoreClient(world, this, member, history, SeededRandom.of(scenario.seed(), "store " + i), i));
         }
         this.votingClients = new VotingClients(world, this, voters, SeededRandom.of(scenario.seed(), "assembly"));
         this.storeReader = new StoreReader(world, history, SeededRandom.of(scenario.seed(), "reader"));
@@ -102,13 +109,8 @@ final class Clients {
     void start() {
         moduleClients.start();
         busy = scenario.clientLoad().perSecond() > 0;
-        if (busy && world.agenda().isPresent()) {
-            scheduleNext();
-            world.operators().start();
-        } else if (busy) {
-            for (int i = 0; i < VOTERS; i++) {
-                submit(transaction(voters.get(i), new QuorumOperation.RegisterInstance(instance(i))), randomNode());
-            }
+        if (busy) {
+            world.agenda().addErrand(List.of(new Step("the registration of the voters", this::registerVoters)));
             scheduleNext();
             storeClients.forEach(StoreClient::start);
             if (scenario.clientLoad().allOperations()) {
@@ -117,6 +119,50 @@ final class Clients {
                 world.operators().start();
             }
         }
+    }
+
+    /** Registers the instances that a chain lacks; true if it has all. */
+    private boolean registerVoters(BlockStore chain) {
+        Members members = new Members(chain.state());
+        boolean complete = true;
+        for (int voter = 0; voter < VOTERS; voter++) {
+            MemberKeys keys = memberOf(voter);
+            Optional<Sender.Active> operator =
+                    members.sender(keys.operator().publicKey()).active();
+            if (operator.isPresent() && members.instance(instance(voter)).isEmpty()) {
+                PublicKey owner = Members.key(operator.get().member().getOwner());
+                Operation register =
+                        KeyPossession.registerInstance(instance(voter), voters.get(voter), owner, List.of(""));
+                submit(transaction(keys.operator(), register), randomNode());
+                complete = false;
+            }
+        }
+        return complete;
+    }
+
+    /** The last voter belongs to the second member, which may be Byzantine or be expelled. */
+    private MemberKeys memberOf(int voter) {
+        return voter == VOTERS - 1 && scenario.nodes() > 2 ? world.keys().member(1) : member;
+    }
+
+    /** Whether an address is that of a voter's instance key. */
+    boolean isVoter(PublicKey address) {
+        return voters.stream().anyMatch(voter -> voter.publicKey().address().equals(address));
+    }
+
+    /** The full name of a topic or a key of the clients. */
+    String name(String local) {
+        return member.name(local);
+    }
+
+    /** Makes the clients much slower, or fast again. At their full rate, motions that take minutes would cost too many blocks. */
+    void setSlow(boolean slow) {
+        this.slow = slow;
+    }
+
+    /** Runs a client's next action after a pause in microseconds. */
+    void afterPause(long micros, Runnable action) {
+        world.queue().after(slow ? SLOWDOWN * micros : micros, action);
     }
 
     /** Stops all clients. */
@@ -131,7 +177,7 @@ final class Clients {
 
     private void scheduleNext() {
         long meanMicros = 1_000_000L / scenario.clientLoad().perSecond();
-        world.queue().after(1 + random.below(2 * meanMicros), () -> {
+        afterPause(1 + random.below(2 * meanMicros), () -> {
             if (busy) {
                 submitSomething();
                 scheduleNext();
@@ -140,10 +186,6 @@ final class Clients {
     }
 
     private void submitSomething() {
-        if (world.agenda().isPresent()) {
-            submit(ofSomeMember("value", "x"), randomNode());
-            return;
-        }
         switch (random.below(10)) {
             case 0 -> resubmit();
             case 1 -> submit(expiring(-1), randomNode());
@@ -151,14 +193,15 @@ final class Clients {
             case 3 -> submit(expiring(Duration.ofHours(2).toMillis()), randomNode());
             case 4 -> badlySigned();
             case 5 -> submitTwice(vote());
+            case 6 -> submit(ofSomeMember("value", "x"), randomNode());
             default -> submit(vote(), randomNode());
         }
     }
 
-    /** On a governed chain the clients are the members, each of which writes in its namespace. */
+    /** A write of a random member in its own namespace. The member may be expelled, or not be admitted yet. */
     private Transaction ofSomeMember(String key, String value) {
-        MemberKeys member = world.keys().member(random.below(scenario.nodes()));
-        return transaction(member.operator(), put(member.name(key), value));
+        MemberKeys writer = world.keys().member(random.below(scenario.nodes()));
+        return transaction(writer.operator(), put(writer.name(key), value));
     }
 
     private void resubmit() {
@@ -174,7 +217,7 @@ final class Clients {
 
     private Transaction vote() {
         int voter = random.below(VOTERS);
-        String topic = "topic " + world.queue().now() / 500_000;
+        String topic = name("topic " + world.queue().now() / 500_000);
         // The same voter may vote twice, for different values.
         return transaction(
                 voters.get(voter),
@@ -183,7 +226,7 @@ final class Clients {
     }
 
     private Transaction expiring(long inMillis) {
-        return expiring(random.pick(voters), inMillis, put("expiring", "x"));
+        return expiring(random.pick(voters), inMillis, put(name("expiring"), "x"));
     }
 
     Transaction expiring(Signer sender, long inMillis, Operation... operations) {
@@ -191,25 +234,22 @@ final class Clients {
         return draft.signed(sender.sign(draft.signingBytes()));
     }
 
-    /** The instance id of a voter. */
-    static String instance(int voter) {
-        return "voter-" + voter;
+    /** The full name of a voter's instance. */
+    String instance(int voter) {
+        return memberOf(voter).name("voter-" + voter);
     }
 
     private void badlySigned() {
         Signer voter = random.pick(voters);
-        deliver(draft(voter, LIFETIME_MILLIS, put("forged", "x")).signed(Signature.of(new byte[64])), randomNode());
+        deliver(
+                draft(voter, LIFETIME_MILLIS, put(name("forged"), "x")).signed(Signature.of(new byte[64])),
+                randomNode());
     }
 
     /** Submits many transactions to one node at once. */
     void burst(int validator, int count) {
         for (int i = 0; i < count; i++) {
-            String value = Long.toString(i);
-            submit(
-                    world.agenda().isPresent()
-                            ? ofSomeMember("burst", value)
-                            : transaction(random.pick(voters), put("burst", value)),
-                    world.machine(validator));
+            submit(ofSomeMember("burst", Long.toString(i)), world.machine(validator));
         }
     }
 
@@ -220,7 +260,7 @@ final class Clients {
     List<TransactionId> submitMarkers(List<SimulatedNode> machines) {
         List<TransactionId> given = new ArrayList<>();
         for (SimulatedNode node : machines) {
-            Transaction marker = transaction(valueSender, put(namespace + "mark", Integer.toString(node.number())));
+            Transaction marker = transaction(member.operator(), put(name("mark"), Integer.toString(node.number())));
             markers.put(marker.id(), marker);
             markerOfNode.put(node.number(), marker);
             given.add(marker.id());
@@ -287,7 +327,7 @@ final class Clients {
             latestLeaderRound = round;
             String value = Long.toString(scenario.seed() + sentValues);
             sentValues++;
-            Transaction transaction = transaction(valueSender, put(namespace + "round " + sentValues, value));
+            Transaction transaction = transaction(member.operator(), put(name("round " + sentValues), value));
             world.queue().at(DEMO_START_MICROS, () -> submit(transaction, node));
         }
     }

@@ -119,12 +119,11 @@ final class FaultInjector {
         } else if (fault instanceof Fault.Burst burst) {
             world.clients().burst(burst.node(), burst.transactions());
         } else if (fault instanceof Fault.Leave leave) {
-            world.operators().leave(leave.node());
-            at(leave.atMillis() + leave.awayMillis(), () -> world.operators().join(leave.node()));
+            world.agenda().leave(leave.node(), leave.atMillis() + leave.awayMillis());
         } else if (fault instanceof Fault.Rotation rotation) {
             world.operators().rotate(rotation.node());
         } else if (fault instanceof Fault.Governance governance) {
-            world.agenda().orElseThrow().add(governance.motion());
+            world.agenda().add(governance.motion());
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The keys of a member of a governed chain.
+ * The keys of a member that runs a node.
  *
  * @param laterOwner the key that may replace its owner key
  * @param operator the key on its node
@@ -22,7 +22,7 @@ record MemberKeys(String name, Signer owner, Signer laterOwner, Signer operator,
                 "node-" + node,
                 ValidatorKeys.named(accounts, "owner " + node),
                 ValidatorKeys.named(accounts, "owner " + node + " later"),
-                validator.account(),
+                validator.operator(),
                 ValidatorKeys.named(accounts, "spare " + node),
                 validator.first());
     }

@@ -1,7 +1,12 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.StateReader;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.store.TableReader;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.BlockTime;
@@ -15,11 +20,18 @@ import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.module.ModuleWorkload;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.SeededRandom;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
-/** Runs the workload of a user's modules, reports its outcomes, and checks their invariant. */
+/**
+ * Runs the workload of a user's modules, reports its outcomes, and checks their invariant. Each sender of the workload is a
+ * member without a node, which the others admit when it first appears. Its transactions wait for that.
+ */
 final class ModuleClients implements ModuleWorkload.Step {
     private static final long MEAN_INTERVAL_MICROS = 50_000;
 
@@ -28,6 +40,12 @@ final class ModuleClients implements ModuleWorkload.Step {
     private final SimulatedScheme scheme;
     private final SeededRandom random;
     private final Set<TransactionId> pending = new LinkedHashSet<>();
+    private final Set<String> admitted = new TreeSet<>();
+
+    /** The transactions of the senders that are not admitted yet, by their names. */
+    private final Map<String, List<Transaction>> held = new LinkedHashMap<>();
+
+    private boolean admitting;
     private boolean stopped;
 
     ModuleClients(World world, ModuleSetup setup, SimulatedScheme scheme) {
@@ -40,7 +58,7 @@ final class ModuleClients implements ModuleWorkload.Step {
     void start() {
         if (!setup.added().isEmpty() && !stopped) {
             setup.workload().step(this);
-            world.queue().after(1 + random.below(2 * MEAN_INTERVAL_MICROS), this::start);
+            world.clients().afterPause(1 + random.below(2 * MEAN_INTERVAL_MICROS), this::start);
         }
     }
 
@@ -73,8 +91,42 @@ final class ModuleClients implements ModuleWorkload.Step {
     @Override
     public void submit(String sender, Operation... operations) {
         Transaction transaction = world.clients().transaction(scheme.signerOf(sender), operations);
+        if (admitted.contains(sender)) {
+            send(transaction);
+        } else {
+            held.computeIfAbsent(sender, first -> new ArrayList<>()).add(transaction);
+            world.queue().after(0, this::admitSenders);
+        }
+    }
+
+    private void send(Transaction transaction) {
         pending.add(transaction.id());
         world.clients().submit(transaction, world.clients().randomNode());
+    }
+
+    /** Proposes to admit the senders that wait, unless an earlier proposal is still open. */
+    private void admitSenders() {
+        if (admitting || held.isEmpty()) {
+            return;
+        }
+        admitting = true;
+        List<String> names = held.keySet().stream().limit(Proposals.MAX_ACTIONS).toList();
+        world.agenda().admit(names.stream().map(this::file).toList(), () -> {
+            admitted.addAll(names);
+            names.forEach(name -> held.getOrDefault(name, List.of()).forEach(this::send));
+            names.forEach(held::remove);
+            admitting = false;
+            world.queue().after(0, this::admitSenders);
+        });
+    }
+
+    private MemberFile file(String name) {
+        return MemberFiles.create(
+                Identifiers.require("the name of a sender", name),
+                List.of(
+                        Map.entry(Role.OWNER, scheme.named("owner of " + name)),
+                        Map.entry(Role.OPERATOR, scheme.signerOf(name))),
+                List.of());
     }
 
     void refused(TransactionId transaction, Rejection rejection) {

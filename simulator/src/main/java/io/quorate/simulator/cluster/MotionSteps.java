@@ -15,8 +15,10 @@ import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.UpgradePlan;
+import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.MemberStake;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.port.BlockStore;
@@ -93,15 +95,53 @@ record MotionSteps(World world, Owners owners, Trespassers trespassers) {
 
     /** All honest owners approve a proposal with this action. */
     Step pass(Action.Builder action) {
-        Proposal proposal = owners.propose(action);
-        return new Step("the execution of " + action.getKindCase(), chain -> owners.approve(chain.state(), proposal));
+        return pass(List.of(action.build()));
+    }
+
+    private Step pass(List<Action> actions) {
+        Proposal proposal = owners.propose(actions);
+        return new Step(
+                "the execution of " + actions.get(0).getKindCase(), chain -> owners.approve(chain.state(), proposal));
+    }
+
+    /** One proposal admits members that run no node. Then an action runs. */
+    List<Step> admitWithoutStake(List<MemberFile> files, Runnable then) {
+        List<Action> actions = files.stream()
+                .map(file -> Action.newBuilder()
+                        .setAdmit(GovernanceProto.Admit.newBuilder().setFile(file))
+                        .build())
+                .toList();
+        return List.of(pass(actions), once(then));
+    }
+
+    /** validators.md, Change: the owner alone takes its validator out of the set, but its return needs a proposal. */
+    List<Step> leaveAndReturn(int node, long untilMillis) {
+        OwnerAction.Builder leave = OwnerAction.newBuilder();
+        leave.getLeaveBuilder();
+        Action.Builder allow = Action.newBuilder();
+        allow.getSetStakeBuilder()
+                .setMember(keys(node).name())
+                .setStake(world.scenario().powers().get(node));
+        return List.of(
+                new Step("the leave of node " + node, chain -> {
+                    boolean left =
+                            owners.find(chain.state(), node).orElseThrow().getLeft();
+                    if (!left) {
+                        owners.request(chain.state(), node, leave.build());
+                    }
+                    return left;
+                }),
+                awaitPower(node, 0),
+                new Step("the time of the return", chain -> world.queue().now() >= 1_000 * untilMillis),
+                pass(allow),
+                join(node));
     }
 
     private Step join(int node) {
         return new Step("the join of node " + node, chain -> {
             boolean joined = owners.find(chain.state(), node)
                     .flatMap(member -> MemberStake.account(chain.state(), member))
-                    .flatMap(account -> account.keys())
+                    .filter(account -> account.status() != ValidatorStatus.OUT)
                     .isPresent();
             if (!joined) {
                 owners.operate(node, world.operators().joining(node));

@@ -62,12 +62,12 @@ final class Owners {
         return new Members(state).find(world.keys().member(node).name());
     }
 
-    /** A new proposal. */
-    Proposal propose(Action.Builder action) {
+    /** A new proposal with these actions. */
+    Proposal propose(List<Action> actions) {
         byte[] salt =
                 ByteBuffer.allocate(Proposals.SALT_BYTES).putInt(proposals++).array();
         return Proposal.newBuilder()
-                .addActions(action)
+                .addAllActions(actions)
                 .setSalt(ByteString.copyFrom(salt))
                 .setExpiry(expiry().millis())
                 .build();

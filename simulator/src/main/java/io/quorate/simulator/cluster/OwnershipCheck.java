@@ -48,6 +48,9 @@ final class OwnershipCheck {
     /** The addresses of the keys that an earlier state showed as revoked. */
     private final Set<PublicKey> revoked = new TreeSet<>();
 
+    /** The members whose owners have begun to take their validators out of the set. */
+    private final Set<Integer> leaving = new TreeSet<>();
+
     OwnershipCheck(World world) {
         this.world = world;
     }
@@ -55,6 +58,11 @@ final class OwnershipCheck {
     /** The honest members begin to carry out a motion. */
     void begins(Motion motion) {
         begun.add(motion);
+    }
+
+    /** An honest owner begins to take its validator out of the set. */
+    void leaves(int node) {
+        leaving.add(node);
     }
 
     /** An honest owner signs a request with this sequence number. */
@@ -73,7 +81,7 @@ final class OwnershipCheck {
         for (Transaction transaction : block.transactions()) {
             PublicKey sender = transaction.sender();
             require(
-                    !revoked.contains(sender) && !(members.sender(sender) instanceof Sender.Guest),
+                    !revoked.contains(sender) && isOfMember(members.sender(sender)),
                     block + " holds " + transaction + ", whose sender is revoked or of no member");
         }
         for (int node = 0; node < world.scenario().nodes(); node++) {
@@ -90,6 +98,11 @@ final class OwnershipCheck {
         }
         Proposals proposals = new Proposals(state);
         proposals.ids().forEach(id -> checkProposal(id, proposals.find(id).orElseThrow()));
+    }
+
+    /** The key may have been revoked by the same block that holds its transaction. */
+    private static boolean isOfMember(Sender sender) {
+        return sender instanceof Sender.Active || sender instanceof Sender.Revoked;
     }
 
     private void checkMember(ReadableState state, int node, Member member) {
@@ -110,18 +123,26 @@ final class OwnershipCheck {
         Set<PublicKey> expected =
                 new TreeSet<>(List.of(address(replaced ? keys.laterOwner() : keys.owner()), address(keys.operator())));
         Set<PublicKey> active = new Members(state)
-                .keysOf(member).stream().map(Sender::address).collect(Collectors.toCollection(TreeSet::new));
+                .keysOf(member).stream()
+                        .map(Sender::address)
+                        .filter(key -> !world.clients().isVoter(key))
+                        .collect(Collectors.toCollection(TreeSet::new));
         if (!begun.contains(new Motion.RevokeKey(node)) || active.contains(address(keys.spare()))) {
             expected.add(address(keys.spare()));
         }
         require(active.equals(expected), "the keys of " + name + " are " + active + ", not " + expected);
+        require(!member.getLeft() || leaving.contains(node), "the validator of " + name + " left without its owner");
+        if (world.checker().hasLostVotes(node)) {
+            // It may have contradicted a lost vote, and been punished for that. PenaltyCheck checks the penalty.
+            return;
+        }
         ValidatorAccount account = MemberStake.account(state, member).orElseThrow();
         long stake = account.stake().units();
         require(
                 stake == world.scenario().powers().get(node) || begun.contains(new Motion.SetStake(node, stake)),
                 "the stake of " + name + " is " + stake + ", which nobody decided");
         require(
-                !member.getLeft() && !account.status().isJailed(),
+                !account.status().isJailed(),
                 "the validator of " + name + " is " + account.status().label());
     }
 

@@ -119,7 +119,7 @@ public final class Run {
         }
         faultInjector.plan();
         world.queue().at(START_SPREAD_MICROS, world.clients()::start);
-        world.agenda().ifPresent(Agenda::start);
+        world.agenda().start();
         long minMicros = 1_000 * scenario.minMillis();
         long lastViews = 0;
         long since = minMicros;
@@ -137,7 +137,7 @@ public final class Run {
 
     private void converge() {
         faultInjector.heal();
-        world.agenda().ifPresent(Agenda::finish);
+        world.agenda().finish();
         heightAtHeal = world.checker().height();
         viewsAtHeal = world.statistics().views();
         List<SimulatedNode> honest = world.honest();

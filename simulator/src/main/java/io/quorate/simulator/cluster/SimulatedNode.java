@@ -134,7 +134,7 @@ final class SimulatedNode {
     }
 
     private void committed(Commit commit) {
-        world.agenda().ifPresent(agenda -> agenda.committed(commit, store.state()));
+        world.agenda().committed(commit, store.state());
         sync.ifPresent(SimulatedSync::takeSnapshot);
         if (isHonest()) {
             deferredState.committed(commit);
@@ -148,7 +148,7 @@ final class SimulatedNode {
                 world.genesis().validators(),
                 this::set,
                 signer,
-                world.keys().of(validator).account(),
+                world.keys().of(validator).operator(),
                 SeededRandom.of(world.scenario().seed(), "liar " + number),
                 connections::sendForged,
                 this::executeEmpty);
@@ -260,7 +260,7 @@ final class SimulatedNode {
 
     /** Whether its replica has stopped at an upgrade that it lacks. */
     boolean lacksUpgrade() {
-        return world.agenda().isPresent()
+        return world.hasMotions()
                 && replica.filter(running -> !running.snapshot().rules().isSupported())
                         .isPresent();
     }
@@ -373,7 +373,7 @@ final class SimulatedNode {
                 journal,
                 application(),
                 signerLink,
-                Optional.of(world.keys().of(validator).account()),
+                Optional.of(world.keys().of(validator).operator()),
                 replicaObserver);
         if (isHonest()) {
             lostVotes.starting();
@@ -659,9 +659,7 @@ final class SimulatedNode {
             throw violation;
         } catch (RuntimeException e) {
             if (!isHonest()) {
-                // Its disk may make it stop at each start. Without a pause virtual time would not advance.
-                downMicros = Math.max(downMicros, BYZANTINE_RESTART_DELAY_MICROS);
-                stop("stops: " + e);
+                stopByzantine(e);
                 return;
             }
             halt("stops: " + e);
@@ -670,6 +668,20 @@ final class SimulatedNode {
             replicaObserver.checkGossip();
             world.checker().stopped(validator, e);
         }
+    }
+
+    /**
+     * A Byzantine node runs a correct replica, whose messages its adversaries change. That replica may stop only if it finds
+     * a fork, which takes too many Byzantine validators. Any other exception is a bug, and must fail the run: an
+     * adversary that crashes attacks nothing, so the run would prove less than it seems to.
+     */
+    private void stopByzantine(RuntimeException cause) {
+        if (world.scenario().isTolerable() || !(cause instanceof IllegalStateException)) {
+            throw new Violation(Invariant.RUNNING, "Byzantine node " + number + ": " + cause, cause);
+        }
+        // Its disk may make it stop at each start. Without a pause virtual time would not advance.
+        downMicros = Math.max(downMicros, BYZANTINE_RESTART_DELAY_MICROS);
+        stop("stops: " + cause);
     }
 
     // ---- steps
@@ -758,7 +770,7 @@ final class SimulatedNode {
     }
 
     private void onTick(Replica running) {
-        if (world.agenda().isPresent()) {
+        if (world.hasMotions()) {
             world.checker().checkRules(validator, running.snapshot());
         }
         if (!lacksUpgrade()) {

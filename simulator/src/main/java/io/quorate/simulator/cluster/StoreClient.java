@@ -2,7 +2,6 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.Ledger;
 import io.quorate.modules.values.KvFailures;
 import io.quorate.modules.values.KvOperation;
@@ -29,7 +28,7 @@ final class StoreClient {
 
     private final World world;
     private final Clients clients;
-    private final Signer owner;
+    private final MemberKeys member;
     private final KeyValueHistory history;
     private final SeededRandom random;
     private final int number;
@@ -38,10 +37,11 @@ final class StoreClient {
 
     private record Pending(long requestId, TransactionId transaction, SimulatedNode at, KeyValueHistory.Call call) {}
 
-    StoreClient(World world, Clients clients, Signer owner, KeyValueHistory history, SeededRandom random, int number) {
+    StoreClient(
+            World world, Clients clients, MemberKeys member, KeyValueHistory history, SeededRandom random, int number) {
         this.world = world;
         this.clients = clients;
-        this.owner = owner;
+        this.member = member;
         this.history = history;
         this.random = random;
         this.number = number;
@@ -52,7 +52,7 @@ final class StoreClient {
     }
 
     private void scheduleNext() {
-        world.queue().after(random.below(400_000), this::sendRequest);
+        clients.afterPause(random.below(400_000), this::sendRequest);
     }
 
     private void sendRequest() {
@@ -66,7 +66,7 @@ final class StoreClient {
         }
         String key = key();
         Request request = request();
-        Transaction transaction = clients.transaction(owner, operation(key, request));
+        Transaction transaction = clients.transaction(member.operator(), operation(key, request));
         long requestId = ++requests;
         pending = Optional.of(new Pending(
                 requestId,
@@ -80,7 +80,7 @@ final class StoreClient {
     private String key() {
         int base = 0;
         while (true) {
-            String key = "key " + (base + random.below(CONCURRENT_KEYS));
+            String key = member.name("key " + (base + random.below(CONCURRENT_KEYS)));
             if (history.count(key) < KeyValueHistory.MAX_CALLS_PER_KEY) {
                 return key;
             }

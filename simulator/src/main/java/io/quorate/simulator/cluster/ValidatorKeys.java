@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.members.MemberFiles;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -23,7 +24,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The keys of all validators of a run, and the genesis that names them. Validators have numbers from 0 on. */
+/**
+ * The keys of all members of a run, and the genesis that names the founders. Each member has one validator, and both have
+ * the number of its node.
+ */
 final class ValidatorKeys {
     private static final long GENESIS_MILLIS = 1_767_225_600_000L;
     private static final int MAX_BLOCK_BYTES = 1 << 20;
@@ -31,7 +35,6 @@ final class ValidatorKeys {
 
     private final List<Keys> validators = new ArrayList<>();
     private final TreeMap<PublicKey, Integer> numbers = new TreeMap<>();
-    /** Empty on an open chain. */
     private final List<MemberKeys> memberKeys = new ArrayList<>();
 
     private final Scenario scenario;
@@ -42,9 +45,9 @@ final class ValidatorKeys {
      *
      * @param first the key that signs its votes from the start
      * @param later the key that may replace the first
-     * @param account the key that signs its transactions
+     * @param operator the key that signs its transactions
      */
-    record Keys(Signer first, Signer later, Signer account) {}
+    record Keys(Signer first, Signer later, Signer operator) {}
 
     ValidatorKeys(Scenario scenario, SignatureScheme votes, SignatureScheme accounts) {
         this.scenario = scenario;
@@ -59,24 +62,12 @@ final class ValidatorKeys {
             validators.add(keys);
             numbers.put(keys.first().publicKey(), i);
             numbers.put(keys.later().publicKey(), i);
-            if (!motions.isEmpty()) {
-                MemberKeys member = MemberKeys.of(i, accounts, keys);
-                memberKeys.add(member);
-                if (!motions.contains(new Motion.Admit(i))) {
-                    members.add(new Genesis.Member(
-                            member.name(),
-                            keys.first().publicKey(),
-                            member.owner().publicKey().address(),
-                            new VotingPower(scenario.powers().get(i)),
-                            Optional.of(member.file().toByteString())));
-                }
-                continue;
+            MemberKeys member = MemberKeys.of(i, accounts, keys);
+            memberKeys.add(member);
+            if (!motions.contains(new Motion.Admit(i))) {
+                members.add(MemberFiles.founder(
+                        member.file(), new VotingPower(scenario.powers().get(i))));
             }
-            members.add(new Genesis.Member(
-                    "node " + i,
-                    keys.first().publicKey(),
-                    keys.account().publicKey().address(),
-                    new VotingPower(scenario.powers().get(i))));
         }
         this.genesis = new Genesis(
                         new ChainId(Sha256.hash(("simulation " + scenario.seed()).getBytes(StandardCharsets.UTF_8))),
@@ -91,7 +82,7 @@ final class ValidatorKeys {
                                 Math.max(MAX_BLOCK_BYTES, Limits.evidenceTransaction(votes)), MAX_BLOCK_TRANSACTIONS),
                         members)
                 .withModules(Ledger.SPECS)
-                .withAccess(motions.isEmpty() ? Access.OPEN : Access.MEMBERS);
+                .withAccess(Access.MEMBERS);
     }
 
     /** The signer whose seed repeats the hash of a name. */
@@ -112,25 +103,25 @@ final class ValidatorKeys {
         return validators.get(validator);
     }
 
-    /** The keys of a member of a governed chain. */
+    /** The keys of the member that runs a node. */
     MemberKeys member(int node) {
         return memberKeys.get(node);
     }
 
-    /** An honest founder of a governed chain that is never expelled. Its operator key sends what must succeed. */
+    /**
+     * A founder that is never expelled, and is honest if any founder is. Its operator key sends the transactions that must
+     * succeed.
+     */
     MemberKeys steadyMember() {
         return member(IntStream.range(0, scenario.nodes())
                 .filter(node -> scenario.isHonest(node) && !scenario.motions().contains(new Motion.Expel(node)))
                 .findFirst()
-                .orElseThrow());
+                .orElse(0));
     }
 
-    /** The key that names a validator's stake. */
+    /** The key that names a validator's stake: the first owner key of its member. */
     PublicKey account(int validator) {
-        return (memberKeys.isEmpty()
-                        ? of(validator).account()
-                        : member(validator).owner())
-                .publicKey();
+        return member(validator).owner().publicKey();
     }
 
     /** The validator with this key. Sets change, so an index in a set is not a validator's number. */
@@ -139,9 +130,9 @@ final class ValidatorKeys {
                 .orElseThrow(() -> new IllegalArgumentException("nobody holds the key " + key));
     }
 
-    /** Whether a validator's account sent this transaction, to submit evidence or to change the set. */
+    /** Whether the operator key on a node sent this transaction, to submit evidence or to change the set. */
     boolean isOfValidator(Transaction transaction) {
         return validators.stream()
-                .anyMatch(keys -> keys.account().publicKey().address().equals(transaction.sender()));
+                .anyMatch(keys -> keys.operator().publicKey().address().equals(transaction.sender()));
     }
 }

@@ -12,8 +12,7 @@ import io.quorate.simulator.scenario.ByzantineValidator;
 import java.util.Optional;
 
 /**
- * Operators of validators: they leave and join the set, unjail and replace keys. Each request goes to
- * every node.
+ * The operators of validators: they ask to be unjailed, and replace keys. Each request goes to every node.
  */
 final class ValidatorOperators {
     private static final long UNJAIL_INTERVAL_MICROS = 2_000_000;
@@ -55,14 +54,6 @@ final class ValidatorOperators {
                 .validator(world.keys().account(validator).address());
     }
 
-    void leave(int validator) {
-        submit(validator, new StakingOperation.Leave());
-    }
-
-    void join(int validator) {
-        submit(validator, joining(validator));
-    }
-
     /** The call with which a validator joins the set. */
     Operation joining(int validator) {
         Signer signer = world.keys().of(validator).first();
@@ -85,6 +76,6 @@ final class ValidatorOperators {
     }
 
     private void submit(int validator, Operation operation) {
-        world.clients().submitToAll(world.keys().of(validator).account(), operation);
+        world.clients().submitToAll(world.keys().of(validator).operator(), operation);
     }
 }

@@ -130,6 +130,10 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
     }
 
     private Optional<String> gap(Subject vote) {
+        if (!vote.view().isAfter(vote.parentView().next())) {
+            return Optional.empty();
+        }
+
         // Read once: without finality a gap has thousands of views.
         Set<Subject> restored = since(
                         new Round(vote.round().epoch(), vote.parentView().next()))

@@ -47,7 +47,7 @@ final class VotingClients {
     }
 
     void start() {
-        world.queue().after(1 + random.below(PAUSE_MICROS), () -> {
+        clients.afterPause(1 + random.below(PAUSE_MICROS), () -> {
             if (clients.isBusy()) {
                 submitSomething();
                 start();
@@ -75,7 +75,7 @@ final class VotingClients {
     private void open() {
         Decision decision = random.happens(0.1) && !decisions.isEmpty()
                 ? new Decision(random.pick(decisions).name(), rules())
-                : new Decision("matter " + opened++, rules());
+                : new Decision(clients.name("matter " + opened++), rules());
         decisions.add(decision);
         if (decisions.size() > MAX_DECISIONS) {
             decisions.remove(0);
@@ -88,7 +88,7 @@ final class VotingClients {
         int size = random.between(1, voters.size());
         Electorate electorate = listed
                 ? new Electorate.Listed(
-                        IntStream.range(0, size).mapToObj(Clients::instance).toList())
+                        IntStream.range(0, size).mapToObj(clients::instance).toList())
                 : new Electorate.Open(size);
         Weighting weighting = listed && random.happens(0.2) ? Weighting.STAKE : Weighting.EQUAL;
         long now = clients.nowMillis();
@@ -110,7 +110,7 @@ final class VotingClients {
     private void vote(Decision decision, int voter, String value) {
         Optional<Integer> total =
                 random.happens(0.1) ? Optional.of(random.between(1, voters.size())) : Optional.empty();
-        submit(voter, new QuorumOperation.CastVote(Clients.instance(voter), decision.name(), value, total));
+        submit(voter, new QuorumOperation.CastVote(clients.instance(voter), decision.name(), value, total));
     }
 
     /**
@@ -120,7 +120,7 @@ final class VotingClients {
     private void ballot(Decision decision, int voter) {
         String value = random.happens(0.1) ? value() : voter % 2 == 0 ? "yes" : "no";
         Bytes nonce = Bytes.of(new byte[Commitment.NONCE_BYTES]);
-        String instance = Clients.instance(voter);
+        String instance = clients.instance(voter);
         if (random.happens(0.5)) {
             submit(
                     voter,

@@ -68,7 +68,8 @@ final class World implements NodeRoles {
     /** The application without the module that an upgrade adds, if the scenario has one. */
     private final Optional<SharedGenesis> outdated;
 
-    private final Optional<Agenda> agenda;
+    private final Agenda agenda;
+    private final boolean hasMotions;
     private final SimulatedNetwork network;
     private final Checker checker;
     private final Clients clients;
@@ -113,9 +114,8 @@ final class World implements NodeRoles {
         this.outdated = upgrades
                 ? Optional.of(new SharedGenesis(modules.chain(genesis, scheme, simulated), genesis))
                 : Optional.empty();
-        this.agenda = scenario.motions().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Agenda(this, simulated.named("outsider")));
+        this.hasMotions = !scenario.motions().isEmpty();
+        this.agenda = new Agenda(this, simulated.named("outsider"));
         this.application = new SharedGenesis(
                 application.apply(
                         modules.added().isEmpty() ? chain : new DeterminismCheck(chain, genesis, this::diverged)),
@@ -185,7 +185,7 @@ final class World implements NodeRoles {
         return scenario.byzantine(validator).stream()
                 .flatMap(faulty -> Stream.concat(
                         faulty.behaviors().stream().map(Adversaries::of),
-                        agenda.map(any -> new StaleAccuser()).stream()))
+                        hasMotions ? Stream.of(new StaleAccuser()) : Stream.empty()))
                 .toList();
     }
 
@@ -244,9 +244,14 @@ final class World implements NodeRoles {
                 .anyMatch(motion -> motion instanceof Motion.Upgrade upgrade && upgrade.lateNode() == node));
     }
 
-    /** Present if only members have access to the chain. */
-    Optional<Agenda> agenda() {
+    /** What the members carry out together. */
+    Agenda agenda() {
         return agenda;
+    }
+
+    /** Whether the scenario has motions. Without any, parameters and code stay those of genesis. */
+    boolean hasMotions() {
+        return hasMotions;
     }
 
     SimulatedNetwork network() {

@@ -6,16 +6,18 @@ import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
+import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Derives a random scenario from a seed: validators, network, faults and Byzantine behaviors. Every seed draws from all
- * kinds. The Byzantine power is always below a third.
+ * Derives a random scenario from a seed: members, network, faults, Byzantine behaviors and motions. Every seed draws
+ * from all kinds. The Byzantine power is always below a third.
  *
  * <p>A seed may mean another scenario in another build. Tests that need a particular scenario store it.
  */
@@ -29,9 +31,13 @@ public final class RandomMix {
     /** Half of the scenarios are dense: few nodes, short epochs and short faults, so that more events coincide. */
     private final boolean dense;
 
+    /** In a third of the scenarios the members carry out motions. Most of these wait for an epoch, so epochs are short. */
+    private final boolean governed;
+
     private RandomMix(long seed) {
         random = SeededRandom.of(seed, "scenario");
         dense = random.happens(0.5);
+        governed = random.happens(1.0 / 3);
     }
 
     /** The scenario of a seed, with a number of views before the network heals. */
@@ -42,19 +48,29 @@ public final class RandomMix {
     private Scenario scenario(long seed, long views) {
         List<Long> powers = powers();
         FaultBudget budget = new FaultBudget(powers);
+        Optional<RandomMotions> motions =
+                governed ? Optional.of(new RandomMotions(seed, powers, budget)) : Optional.empty();
         // Without Byzantine validators, the budget is left to nodes that lose their disks.
         List<ByzantineValidator> byzantine = random.happens(0.4) ? List.of() : byzantine(powers, budget);
+        motions.ifPresent(drawing -> drawing.drawExpulsion(byzantine));
+        RandomFaults drawn = new RandomFaults(seed, views, dense, budget);
+        List<Fault> faults = new ArrayList<>(drawn.all());
+        motions.ifPresent(drawing -> faults.addAll(drawing.all(drawn.horizon())));
+        // With few transactions blocks are rare, so the run can afford to last until every fault and motion has begun.
+        boolean quiet = governed && random.happens(0.5);
         ChainSettings chain = chain();
         return new Scenario(
                 seed,
                 powers,
                 byzantine,
                 new Conditions(delays(chain), share(0.35, 0.2), share(0.25, 0.2), share(0.25, 0.1)),
-                new RandomFaults(seed, views, dense, budget).all(),
+                faults,
                 chain,
-                new ClientLoad(false, random.happens(0.05) ? 0 : random.between(2, 60), random.happens(0.7)),
+                quiet
+                        ? new ClientLoad(false, random.between(1, 4))
+                        : new ClientLoad(false, random.happens(0.05) ? 0 : random.between(2, 60), random.happens(0.7)),
                 views,
-                0,
+                quiet ? drawn.horizon() : 0,
                 random.happens(0.25) ? 0 : random.between(1L, 20_000L),
                 random.happens(0.4));
     }
@@ -62,8 +78,10 @@ public final class RandomMix {
     private List<Long> powers() {
         int nodes = random.happens(0.05) ? random.between(1, 3) : random.between(4, dense ? 5 : 10);
         long largest = random.happens(0.55) ? 1 : 5;
+        // A penalty takes all of a small stake, and only a share of a large one.
+        long unit = random.happens(0.5) ? 1 : 100;
         return IntStream.range(0, nodes)
-                .mapToObj(node -> random.between(1L, largest))
+                .mapToObj(node -> unit * random.between(1L, largest))
                 .toList();
     }
 
@@ -94,6 +112,10 @@ public final class RandomMix {
     }
 
     private ChainSettings chain() {
+        if (governed) {
+            // A motion restores the first parameters, so these must be in the range that a proposal may set.
+            return new ChainSettings(dense ? 100 : 250, random.between(100L, 300L), random.between(1_100L, 1_500L));
+        }
         return dense
                 ? new ChainSettings(100, random.between(40L, 200L), random.between(300L, 3_000L))
                 : new ChainSettings(

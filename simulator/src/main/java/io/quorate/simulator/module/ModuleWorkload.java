@@ -30,7 +30,8 @@ public interface ModuleWorkload {
         /**
          * Sends a transaction to a random node. It may fail, or be lost.
          *
-         * @param sender the name of any account: see {@code SimulatedScheme.account}
+         * @param sender the name of a member, whose operator key signs: see {@code SimulatedScheme.account}. The
+         *     chain admits a new name by a proposal, and its first transactions wait for that
          */
         void submit(String sender, Operation... operations);
     }

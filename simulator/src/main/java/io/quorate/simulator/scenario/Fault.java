@@ -218,15 +218,14 @@ public sealed interface Fault {
     /** A client submits many transactions to a node at once. */
     record Burst(long atMillis, int node, int transactions) implements OneShot {}
 
-    /** A validator leaves the set, and asks to join it again later. */
+    /** An owner takes its validator out of the set. Later the members let it return by a proposal, and it joins again. */
     record Leave(long atMillis, int node, long awayMillis) implements OneShot {}
 
     /** A validator replaces its key. Its node is restarted with the new key as soon as that is in the set. */
     record Rotation(long atMillis, int node) implements OneShot {}
 
     /**
-     * The members carry out a motion, when all earlier ones are done. They go on after the network has healed. With any
-     * motion in its scenario, only members have access to the chain.
+     * The members carry out a motion, when all earlier ones are done. They go on after the network has healed.
      */
     record Governance(long atMillis, Motion motion) implements OneShot {}
 

@@ -93,7 +93,7 @@ public record Scenario(
                 .findFirst();
     }
 
-    /** What the members carry out. If there is any motion, only members have access to the chain. */
+    /** The motions that the members carry out, in their order. */
     public List<Motion> motions() {
         return faults.stream()
                 .filter(Fault.Governance.class::isInstance)

@@ -3,6 +3,9 @@ package io.quorate.simulator.check;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.Empty;
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.crypto.hash.Hash;
@@ -83,42 +86,44 @@ class VoteCountCheckTest {
 
     @BeforeEach
     void register() {
-        done(ann, new QuorumOperation.RegisterInstance("a"), new QuorumResult.Registered("a", ann.publicKey(), true));
-        done(ben, new QuorumOperation.RegisterInstance("b"), new QuorumResult.Registered("b", ben.publicKey(), true));
+        Signer operator = scheme.named("operator");
+        Result empty = Result.of(Members.MODULE, Empty.getDefaultInstance());
+        done(operator, KeyPossession.registerInstance("acme/a", ann, operator.publicKey(), List.of()), empty);
+        done(operator, KeyPossession.registerInstance("acme/b", ben, operator.publicKey(), List.of()), empty);
     }
 
     @Test
     void oneVotePerInstanceIsAllowed() {
         assertThatCode(() -> {
-                    done(ann, cast("a", "yes"), voted(1, Optional.empty()));
-                    done(ben, cast("b", "yes"), voted(2, Optional.of("yes")));
+                    done(ann, cast("acme/a", "yes"), voted(1, Optional.empty()));
+                    done(ben, cast("acme/b", "yes"), voted(2, Optional.of("yes")));
                 })
                 .doesNotThrowAnyException();
     }
 
     @Test
     void aSecondVoteOfAnInstanceIsFound() {
-        done(ann, cast("a", "yes"), voted(1, Optional.empty()));
-        assertThatThrownBy(() -> done(ann, cast("a", "no"), voted(2, Optional.empty())))
+        done(ann, cast("acme/a", "yes"), voted(1, Optional.empty()));
+        assertThatThrownBy(() -> done(ann, cast("acme/a", "no"), voted(2, Optional.empty())))
                 .hasMessageContaining("votes twice");
     }
 
     @Test
     void aVoteForSomebodyElseIsFound() {
-        assertThatThrownBy(() -> done(ben, cast("a", "yes"), voted(1, Optional.empty())))
+        assertThatThrownBy(() -> done(ben, cast("acme/a", "yes"), voted(1, Optional.empty())))
                 .hasMessageContaining("somebody else acts");
     }
 
     @Test
     void aVoteOnAClosedDecisionIsFound() {
-        done(ann, cast("a", "yes"), voted(1, Optional.of("yes")));
-        assertThatThrownBy(() -> done(ben, cast("b", "no"), voted(2, Optional.of("no"))))
+        done(ann, cast("acme/a", "yes"), voted(1, Optional.of("yes")));
+        assertThatThrownBy(() -> done(ben, cast("acme/b", "no"), voted(2, Optional.of("no"))))
                 .hasMessageContaining("counted after the decision");
     }
 
     @Test
     void aResultThatNobodyVotedForIsFound() {
-        assertThatThrownBy(() -> done(ann, cast("a", "yes"), voted(1, Optional.of("no"))))
+        assertThatThrownBy(() -> done(ann, cast("acme/a", "yes"), voted(1, Optional.of("no"))))
                 .hasMessageContaining("that nobody voted for");
     }
 
@@ -133,14 +138,16 @@ class VoteCountCheckTest {
 
     @Test
     void aRevealThatDiffersFromItsCommitmentIsFound() {
-        Hash commitment = Commitment.of(CHAIN, "tea", "a", "yes", NONCE);
-        done(ann, new QuorumOperation.CommitBallot("a", "tea", commitment), new QuorumResult.Committed("tea", 1));
+        Hash commitment = Commitment.of(CHAIN, "tea", "acme/a", "yes", NONCE);
+        done(ann, new QuorumOperation.CommitBallot("acme/a", "tea", commitment), new QuorumResult.Committed("tea", 1));
         assertThatThrownBy(() -> done(
-                        ann, new QuorumOperation.RevealBallot("a", "tea", "no", NONCE), voted(1, Optional.empty())))
+                        ann,
+                        new QuorumOperation.RevealBallot("acme/a", "tea", "no", NONCE),
+                        voted(1, Optional.empty())))
                 .hasMessageContaining("does not match its commitment");
         assertThatThrownBy(() -> done(
                         ann,
-                        new QuorumOperation.CommitBallot("a", "tea", commitment),
+                        new QuorumOperation.CommitBallot("acme/a", "tea", commitment),
                         new QuorumResult.Committed("tea", 2)))
                 .hasMessageContaining("commits twice");
     }

@@ -25,10 +25,8 @@ import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
-import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
-import io.quorate.simulator.scheme.SimulatedScheme;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -71,17 +69,12 @@ class DisagreementTest {
 
     /** Starts a chain of members, each of which has a validator. */
     private void start(long seed, int members, ByzantineValidator... byzantine) {
-        // A cluster injects no faults, so the motion only makes the chain one of members.
-        start(seed, members, List.of(new Fault.Governance(0, new Motion.CancelUpgrade())), byzantine);
-    }
-
-    private void start(long seed, int nodes, List<Fault> faults, ByzantineValidator... byzantine) {
         Scenario scenario = new Scenario(
                 seed,
-                Collections.nCopies(nodes, 100L),
+                Collections.nCopies(members, 100L),
                 List.of(byzantine),
                 Conditions.healthy(Delays.parse("5..20ms")),
-                faults,
+                List.of(),
                 new ChainSettings(250, 1_000, 20_000),
                 new ClientLoad(false, 0),
                 0);
@@ -219,7 +212,7 @@ class DisagreementTest {
         submit(member(0).spare(), CALL);
         awaitIsolation(FIRST_MEMBER);
 
-        Agenda agenda = cluster.world.agenda().orElseThrow();
+        Agenda agenda = cluster.world.agenda();
         agenda.add(new Motion.RevokeKey(0));
         agenda.start();
         cluster.runFor(Duration.ofMillis(500));
@@ -229,17 +222,5 @@ class DisagreementTest {
                 .isInstanceOf(Sender.Revoked.class);
         TransactionId write = write(0);
         cluster.runUntil(Isolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(write));
-    }
-
-    @Test
-    void guestIsIsolatedByItsKey() {
-        start(1, 4, List.of());
-        Signer guest = new SimulatedScheme(1).named("guest");
-
-        submit(guest, CALL);
-        TransactionId write = cluster.submit(1);
-
-        cluster.runUntil(SOON, () -> cluster.isFinal(write));
-        awaitIsolation(new Isolated(new Submitter.Guest(guest.publicKey()), List.of(MODULE)));
     }
 }

@@ -19,9 +19,9 @@ class EmptyBlockAttackTest {
     /** Each transaction is pending at one validator, which passes it on, and has expired when the leader gets it. */
     private void submitExpiringTransactions() {
         Clients clients = cluster.world.clients();
-        Signer sender = cluster.world.keys().of(0).account();
+        Signer sender = cluster.world.keys().of(0).operator();
         for (int i = 0; i < SECONDS * 50; i++) {
-            clients.submit(clients.expiring(sender, 1, Clients.put("late", "x")), cluster.node(i % 4));
+            clients.submit(clients.expiring(sender, 1, Clients.put(clients.name("late"), "x")), cluster.node(i % 4));
             cluster.runFor(Duration.ofMillis(20));
         }
     }

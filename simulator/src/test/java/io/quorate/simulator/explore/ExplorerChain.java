@@ -9,6 +9,7 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.replica.GenesisBlock;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -53,7 +54,7 @@ final class ExplorerChain {
             Signer signer = SCHEME.named("validator " + i);
             signers.add(signer);
             members.add(new Genesis.Member(
-                    "node " + i,
+                    "node-" + i,
                     signer.publicKey(),
                     SCHEME.named("account " + i).publicKey(),
                     new VotingPower(powers.get(i))));
@@ -69,7 +70,8 @@ final class ExplorerChain {
                         epoch,
                         new BlockLimits(1 << 20, 1_000),
                         members)
-                .withModules(Ledger.SPECS);
+                .withModules(Ledger.SPECS)
+                .withAccess(Access.MEMBERS);
         ledger = new SharedGenesis(Ledger.chain(genesis, SCHEME, SCHEME), genesis);
         Commit commit = GenesisBlock.of(genesis, ledger);
         root = commit.block();

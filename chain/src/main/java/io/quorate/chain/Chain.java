@@ -36,6 +36,7 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
@@ -441,8 +442,12 @@ public final class Chain implements Application {
     }
 
     @Override
-    public Share share(ReadableState state, Transaction transaction) {
-        return SenderRights.share(new Members(state).sender(transaction.sender()), transaction);
+    public Optional<Share> share(ReadableState state, Transaction transaction) {
+        Sender sender = new Members(state).sender(transaction.sender());
+        if (rules.genesis().access() == Access.OPEN && sender instanceof Sender.Guest) {
+            return Optional.of(new Share(sender.address().toHex(), false));
+        }
+        return SenderRights.share(sender, transaction);
     }
 
     @Override
@@ -512,7 +517,9 @@ public final class Chain implements Application {
             calls.forEach((name, own) -> router.host(name).ifPresent(host -> host.admit(scope, time, own)));
             // The caller has called checkInclusion for all other transactions, with a later time than that of the last
             // block.
-            return share(last, transaction).lane() ? checkBudget(last, time, transaction) : Optional.empty();
+            return share(last, transaction).filter(Share::lane).isPresent()
+                    ? checkBudget(last, time, transaction)
+                    : Optional.empty();
         } catch (RejectedException e) {
             return Optional.of(rejection(e));
         }

@@ -46,10 +46,8 @@ final class SenderRights {
                 || (sender.has(Role.OWNER) && isAlone(StakingOperation.MODULE, transaction));
     }
 
-    static Application.Share share(Sender sender, Transaction transaction) {
-        return sender.active()
-                .map(key -> new Application.Share(key.member().getName(), isInLane(sender, transaction)))
-                .orElse(Application.Share.GUEST);
+    static Optional<Application.Share> share(Sender sender, Transaction transaction) {
+        return sender.active().map(key -> new Application.Share(key.member().getName(), isInLane(sender, transaction)));
     }
 
     /** Whether a member's transaction is a call of governance, a revocation or evidence, which nothing else may crowd out. */

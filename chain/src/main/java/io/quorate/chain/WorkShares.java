@@ -6,6 +6,7 @@ import io.quorate.protocol.types.TransactionId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -18,11 +19,13 @@ final class WorkShares {
     private final Map<Share, Long> used = new LinkedHashMap<>();
     private final long limit;
 
-    WorkShares(List<Transaction> offered, Function<Transaction, Share> shareOf) {
+    WorkShares(List<Transaction> offered, Function<Transaction, Optional<Share>> shareOf) {
         for (Transaction transaction : offered) {
-            Share share = shareOf.apply(transaction);
-            shares.put(transaction.id(), share);
-            used.put(share, 0L);
+            // A transaction without a share is rejected before it does any work.
+            shareOf.apply(transaction).ifPresent(share -> {
+                shares.put(transaction.id(), share);
+                used.put(share, 0L);
+            });
         }
         // The last transaction of a share may overshoot it, so room for one is left over.
         this.limit =

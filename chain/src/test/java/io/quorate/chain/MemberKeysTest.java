@@ -255,7 +255,8 @@ class MemberKeysTest {
                         chain.transaction("b node", request),
                         chain.transaction("b operator", write("b/x")),
                         chain.transaction("ci", request)))
-                .map(transaction -> chain.chain.share(chain.state(), transaction))
+                .map(transaction ->
+                        chain.chain.share(chain.state(), transaction).orElseThrow())
                 .containsExactly(
                         new Application.Share("b", true),
                         new Application.Share("b", true),

@@ -251,8 +251,8 @@ public final class ConsensusAnswers {
             @Doc("members that have less than 1% of a storage balance left")
             List<SpentBudget> spentBudgets,
 
-            @Doc("members and guests whose transactions this validator delays, since its blocks with them are rejected")
-            List<IsolatedSubmitter> isolated,
+            @Doc("members whose transactions this validator delays, since its blocks with them are rejected")
+            List<IsolatedMember> isolated,
 
             @Doc("members that exceeded their share of this node, or committed a fault, in the last minute")
             List<Offender> offenders,
@@ -290,8 +290,8 @@ public final class ConsensusAnswers {
 
             @Doc("the full balance") long budget) {}
 
-    public record IsolatedSubmitter(
-            @Doc("\"member NAME\" or \"guest ADDRESS\"") String submitter,
+    public record IsolatedMember(
+            String member,
 
             @Doc("the modules that its rejected transactions call")
             List<String> modules) {}

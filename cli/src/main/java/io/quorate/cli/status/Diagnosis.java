@@ -113,7 +113,7 @@ record Diagnosis(Health health, Validators set) {
                 .forEach(member -> steps.add("ask member " + member
                         + " whether it means to write so much: if not, it must revoke the key that does;"
                         + " if so, propose a higher storage-budget-bytes"));
-        health.isolated().forEach(one -> steps.add(IsolationText.remedy(one.submitter(), one.modules())));
+        health.isolated().forEach(one -> steps.add(IsolationText.remedy(one.member(), one.modules())));
         health.disk().forEach(problem -> steps.add(problem.remedy()));
         return steps.isEmpty() ? NOTHING : String.join("; ", steps);
     }
@@ -259,7 +259,7 @@ record Diagnosis(Health health, Validators set) {
                     + spent.balance() + " of " + spent.budget() + " bytes");
         }
         health.isolated()
-                .forEach(one -> lines.add("isolated    " + IsolationText.problem(one.submitter(), one.modules())));
+                .forEach(one -> lines.add("isolated    " + IsolationText.problem(one.member(), one.modules())));
         StatusText.haltLine(health).ifPresent(lines::add);
         health.disk().forEach(problem -> lines.add("disk        " + problem.problem()));
         lines.add("action      " + advice());

@@ -96,7 +96,7 @@ class DiagnosisTest {
     void anIsolatedMemberIsNamedWithItsModule() {
         health.putArray("isolated")
                 .addObject()
-                .put("submitter", "member acme")
+                .put("member", "acme")
                 .putArray("modules")
                 .add("dice");
 

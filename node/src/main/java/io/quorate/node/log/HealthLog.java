@@ -76,13 +76,13 @@ public final class HealthLog {
     private void logIsolated(List<Isolated> isolated) {
 
         for (Isolated one : isolated) {
-            String submitter = one.submitter().label();
-            if (isolations.isDue(submitter)) {
+            String member = one.member();
+            if (isolations.isDue(member)) {
                 CONSENSUS.warn(
                         "{}{}{}",
-                        IsolationText.problem(submitter, one.modules()),
+                        IsolationText.problem(member, one.modules()),
                         NodeHealth.ADVICE,
-                        IsolationText.remedy(submitter, one.modules()));
+                        IsolationText.remedy(member, one.modules()));
             }
         }
     }

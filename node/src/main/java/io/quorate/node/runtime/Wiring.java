@@ -229,10 +229,9 @@ final class Wiring {
                 verifier,
                 inbox,
                 events.executor(),
-                transaction -> backlog.isFull(() -> published
-                        .snapshot()
-                        .backlog()
-                        .aheadOf(chain.share(store.state(), transaction), transaction.sender())),
+                transaction -> backlog.isFull(() -> chain.share(store.state(), transaction)
+                        .map(share -> published.snapshot().backlog().aheadOf(share, transaction.sender()))
+                        .orElse(0)),
                 transaction -> filter.checkInclusion(transaction, new BlockTime(System.currentTimeMillis())),
                 filter::checkAdmission,
                 () -> health.progress() == Progress.LEFT_BEHIND,

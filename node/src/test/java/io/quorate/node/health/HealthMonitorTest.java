@@ -7,7 +7,6 @@ import io.quorate.network.LogCapture;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.Isolation.Isolated;
-import io.quorate.protocol.mempool.Submitter;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.VotingKeys;
@@ -459,7 +458,7 @@ class HealthMonitorTest {
     @Test
     void anIsolatedMemberIsLoggedOnceWithItsModule() {
         HealthFixture validator = new HealthFixture(VotingKeys.of(), Duration.ofSeconds(1), () -> 0, () -> 0);
-        List<Isolated> isolated = List.of(new Isolated(new Submitter.Member("acme"), List.of("dice")));
+        List<Isolated> isolated = List.of(new Isolated("acme", List.of("dice")));
         ReplicaSnapshot replica =
                 at(6, new Waiting.Start(), Optional.empty(), List.of(), EpochRules.of(GENESIS), isolated);
 

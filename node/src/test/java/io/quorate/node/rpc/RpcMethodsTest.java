@@ -20,7 +20,6 @@ import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.mempool.Isolation.Isolated;
-import io.quorate.protocol.mempool.Submitter;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
@@ -517,10 +516,10 @@ class RpcMethodsTest {
 
     @Test
     void healthNamesIsolatedMembersAndTheirModules() {
-        rpc.node.isolated = List.of(new Isolated(new Submitter.Member("acme"), List.of("dice")));
+        rpc.node.isolated = List.of(new Isolated("acme", List.of("dice")));
 
         assertThat(rpc.result("consensus.health", "[]").get("isolated"))
-                .hasToString("[{\"submitter\":\"member acme\",\"modules\":[\"dice\"]}]");
+                .hasToString("[{\"member\":\"acme\",\"modules\":[\"dice\"]}]");
     }
 
     /** Bob is connected. Another validator is not, so its silence says nothing more. */

@@ -80,7 +80,7 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
-    public Share share(ReadableState state, Transaction transaction) {
+    public Optional<Share> share(ReadableState state, Transaction transaction) {
         return application.share(state, transaction);
     }
 

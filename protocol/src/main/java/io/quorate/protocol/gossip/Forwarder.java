@@ -86,7 +86,7 @@ public final class Forwarder {
     /**
      * Queues a pending transaction for a peer.
      *
-     * @param member the member that signed it; empty for a guest
+     * @param member the member that signed it
      */
     public void add(PeerId peer, Transaction transaction, String member) {
         link(peer)

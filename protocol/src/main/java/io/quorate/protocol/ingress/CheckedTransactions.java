@@ -34,7 +34,7 @@ final class CheckedTransactions {
         return entry == null ? State.NEW : entry.state();
     }
 
-    /** @param member the signer's member; empty for a guest */
+    /** @param member the signer's member */
     synchronized void put(TransactionId id, String member, State state) {
         remove(id);
         entries.put(id, new Entry(member, state));

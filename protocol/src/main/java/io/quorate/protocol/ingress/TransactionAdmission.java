@@ -8,6 +8,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks the transactions that a peer delivers, and decides who pays for that (consensus.md, Admission). The peer pays
@@ -32,14 +33,17 @@ final class TransactionAdmission {
     Verdict<Content.NewTransactions> admit(List<Transaction> transactions, BlockTime now, AdmissionMeter meter) {
         List<Verified<Transaction>> admitted = new ArrayList<>(transactions.size());
         for (Transaction transaction : transactions) {
-            if (check.checkInclusion(transaction, now).isPresent()) {
+            // Another thread may commit a block that revokes the key between these two checks.
+            Optional<Share> share =
+                    check.checkInclusion(transaction, now).isEmpty() ? check.share(transaction) : Optional.empty();
+            if (share.isEmpty()) {
                 meter.chargePeer();
                 continue;
             }
-            Share signer = check.share(transaction);
+            Share signer = share.get();
             State before = checked.get(transaction.id());
-            // Guests' keys cost nothing, so a guest has no account of its own.
-            boolean signerPays = before == State.NEW && !signer.equals(Share.GUEST);
+
+            boolean signerPays = before == State.NEW;
             if (signerPays && !meter.hasTimeLeft(signer)) {
                 meter.chargePeer();
                 continue;
@@ -58,7 +62,7 @@ final class TransactionAdmission {
             }
             // A signer could otherwise save up withheld transactions, and release them through a relay when they are
             // due.
-            boolean released = before == State.WITHHELD && admissible && !signer.equals(Share.GUEST);
+            boolean released = before == State.WITHHELD && admissible;
             if (signerPays || released) {
                 meter.chargeSigner(signer);
             } else {

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** The checks of a transaction against the last final state (consensus.md, Admission). Implementations are thread-safe. */
 public interface TransactionCheck {
-    /** Refuses nothing, so that only signatures are checked. */
+    /** Refuses nothing, so that only signatures are checked. Each key counts as a member of its own. */
     TransactionCheck NONE = new TransactionCheck() {
         @Override
         public Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now) {
@@ -16,8 +16,8 @@ public interface TransactionCheck {
         }
 
         @Override
-        public Share share(Transaction transaction) {
-            return Share.GUEST;
+        public Optional<Share> share(Transaction transaction) {
+            return Optional.of(new Share(transaction.sender().toHex(), false));
         }
 
         @Override
@@ -34,8 +34,11 @@ public interface TransactionCheck {
      */
     Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now);
 
-    /** Returns the share of the transaction's sender. This is cheap, and does not check the signature. */
-    Share share(Transaction transaction);
+    /**
+     * Returns the share of the transaction's sender, or nothing if that is no active key of a member. This is cheap, and does
+     * not check the signature.
+     */
+    Optional<Share> share(Transaction transaction);
 
     /**
      * Decodes the operations, runs their modules' checks, and returns why the transaction must not be pooled or forwarded.

@@ -3,20 +3,16 @@ package io.quorate.protocol.mempool;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application.Share;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /**
- * The numbers of pending transactions by source, from which other threads estimate how long a new one would wait.
+ * The numbers of pending transactions by member, from which other threads estimate how long a new one would wait.
  *
- * @param clients those of guests that are clients of this node
- * @param peers those of guests, for each peer
  * @param members those of each member that has some, without its lane
  */
-public record Backlog(int clients, List<Integer> peers, SortedMap<String, Member> members) {
-    public static final Backlog EMPTY = new Backlog(0, List.of(), Collections.emptySortedMap());
+public record Backlog(SortedMap<String, Member> members) {
+    public static final Backlog EMPTY = new Backlog(Collections.emptySortedMap());
 
     /** Keys with fewer transactions are not listed, which keeps this record small. */
     static final int BUSY = 100;
@@ -35,9 +31,6 @@ public record Backlog(int clients, List<Integer> peers, SortedMap<String, Member
 
     /** About how many transactions would go into blocks before a new one of a client. */
     public int aheadOf(Share share, PublicKey sender) {
-        if (share.member().isEmpty()) {
-            return aheadOf(clients, clients);
-        }
         Optional<Member> own = Optional.ofNullable(members.get(share.member())).filter(any -> !share.lane());
         return aheadOf(
                 own.map(member -> member.aheadOf(sender)).orElse(0),
@@ -46,19 +39,15 @@ public record Backlog(int clients, List<Integer> peers, SortedMap<String, Member
 
     /** The most that {@link #aheadOf(Share, PublicKey)} gives for any sender. */
     public int longest() {
-        int most = members.values().stream().mapToInt(Member::count).reduce(clients, Math::max);
+        int most = members.values().stream().mapToInt(Member::count).reduce(0, Math::max);
         return aheadOf(most, most);
     }
 
-    /** @param ahead how many of the {@code own} transactions of the sender's source come first */
+    /** @param ahead how many of the {@code own} transactions of the sender's member come first */
     private int aheadOf(int ahead, int own) {
         int turns = ahead + 1;
-        int all = Stream.of(
-                        Stream.of(clients),
-                        peers.stream(),
-                        members.values().stream().map(Member::count))
-                .flatMap(counts -> counts)
-                .mapToInt(count -> Math.min(turns, count))
+        int all = members.values().stream()
+                .mapToInt(member -> Math.min(turns, member.count()))
                 .sum();
         return ahead + all - Math.min(turns, own);
     }

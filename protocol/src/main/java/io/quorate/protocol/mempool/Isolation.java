@@ -23,16 +23,16 @@ import java.util.stream.Collectors;
 /**
  * Keeps transactions on whose result the validators disagree from blocking all others. See consensus.md, Isolation.
  *
- * <p>A nullify vote gives no reason, so a leader has to find such transactions by experiment. All submitters in a
+ * <p>A nullify vote gives no reason, so a leader has to find such transactions by experiment. All members in a
  * rejected proposal become <em>suspects</em>. Later proposals take only a sample of the suspects, which shrinks until a
- * proposal is accepted. A repeated suspect then gets a <em>trial</em>, which is a proposal without other submitters. It
+ * proposal is accepted. A repeated suspect then gets a <em>trial</em>, which is a proposal without other members. It
  * is <em>isolated</em> after two rejected trials.
  *
  * <p>This class only chooses what this replica proposes. It removes no transaction, and never delays one in a member's
  * lane. Not thread-safe.
  */
 public final class Isolation {
-    /** The time after which an isolated submitter gets its next trial. */
+    /** The time after which an isolated member gets its next trial. */
     public static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
     /** The interval at which a suspect is forgotten unless it has pending transactions. */
@@ -49,11 +49,11 @@ public final class Isolation {
     private static final int MAX_HALVINGS = 16;
 
     private final Mempool mempool;
-    private final Function<Transaction, Share> shares;
+    private final Function<Transaction, Optional<Share>> shares;
     private final Function<Transaction, List<String>> modules;
 
     /** The suspects, in the order of their last rejection. */
-    private final Map<Submitter, Suspect> suspects = new LinkedHashMap<>();
+    private final Map<String, Suspect> suspects = new LinkedHashMap<>();
 
     /** A proposal takes each suspect with the probability {@code 2^-halvings}. */
     private int halvings;
@@ -67,11 +67,11 @@ public final class Isolation {
     private long suspectsCreated;
 
     /**
-     * A submitter whose transactions this replica leaves out of its proposals, except for trials.
+     * A member whose transactions this replica leaves out of its proposals, except for trials.
      *
      * @param modules the modules that its last rejected trial called, in alphabetical order
      */
-    public record Isolated(Submitter submitter, List<String> modules) {
+    public record Isolated(String member, List<String> modules) {
         /** Copies the list. */
         public Isolated {
             modules = List.copyOf(modules);
@@ -105,11 +105,13 @@ public final class Isolation {
     /**
      * Creates an instance without suspects.
      *
-     * @param shares the share of a proposed transaction, which may have left the mempool since
+     * @param shares the share of a proposed transaction, which may have left the mempool since; empty if its key was revoked
      * @param modules the names of the modules that a transaction calls
      */
     public Isolation(
-            Mempool mempool, Function<Transaction, Share> shares, Function<Transaction, List<String>> modules) {
+            Mempool mempool,
+            Function<Transaction, Optional<Share>> shares,
+            Function<Transaction, List<String>> modules) {
         this.mempool = mempool;
         this.shares = shares;
         this.modules = modules;
@@ -122,7 +124,7 @@ public final class Isolation {
         if (suspects.isEmpty()) {
             return;
         }
-        suspects.keySet().removeAll(bySubmitter(transactions).keySet());
+        suspects.keySet().removeAll(byMember(transactions).keySet());
         halvings = Math.max(1, halvings - 1);
         // At most every second proposal is a trial, even if the tried transactions turn out not to fit into a block.
         mayTry = !mayTry;
@@ -132,7 +134,7 @@ public final class Isolation {
 
     /** Called when more than a third of the power nullified this replica's own proposal without voting for it. */
     public void rejected(Round round, List<Transaction> transactions, BlockTime now) {
-        Map<Submitter, List<Transaction>> proposed = bySubmitter(transactions);
+        Map<String, List<Transaction>> proposed = byMember(transactions);
         boolean trial = mayTry && proposed.size() == 1;
         mayTry = false;
         seed = seedOf(round);
@@ -143,12 +145,12 @@ public final class Isolation {
             return;
         }
         halvings = suspects.isEmpty() ? 1 : Math.min(MAX_HALVINGS, halvings + 1);
-        proposed.forEach((submitter, own) -> suspect(submitter, own, trial, now));
+        proposed.forEach((member, own) -> suspect(member, own, trial, now));
         enforceLimit();
     }
 
-    private void suspect(Submitter submitter, List<Transaction> transactions, boolean trial, BlockTime now) {
-        Suspect earlier = suspects.remove(submitter);
+    private void suspect(String member, List<Transaction> transactions, boolean trial, BlockTime now) {
+        Suspect earlier = suspects.remove(member);
         // Earlier rejections count only while one of their transactions has not become final.
         Suspect suspect = earlier == null || earlier.unresolved.isEmpty() ? new Suspect(suspectsCreated++) : earlier;
         if (trial && suspect.isDueForTrial()) {
@@ -162,7 +164,7 @@ public final class Isolation {
         transactions.forEach(transaction -> suspect.unresolved.add(transaction.id()));
         suspect.checkedAt = now;
         suspect.awaitsRetry = suspect.isIsolated();
-        suspects.put(submitter, suspect);
+        suspects.put(member, suspect);
     }
 
     private void enforceLimit() {
@@ -176,21 +178,23 @@ public final class Isolation {
         return Math.max(1, suspect.unresolved.size());
     }
 
-    private Map<Submitter, List<Transaction>> bySubmitter(List<Transaction> transactions) {
-        Map<Submitter, List<Transaction>> grouped = new LinkedHashMap<>();
+    private Map<String, List<Transaction>> byMember(List<Transaction> transactions) {
+        Map<String, List<Transaction>> grouped = new LinkedHashMap<>();
         for (Transaction transaction : transactions) {
-            Share share = shares.apply(transaction);
-            if (!isExempt(share)) {
-                grouped.computeIfAbsent(Submitter.of(share, transaction), first -> new ArrayList<>())
-                        .add(transaction);
-            }
+            shares.apply(transaction)
+                    .flatMap(Isolation::suspectable)
+                    .ifPresent(member -> grouped.computeIfAbsent(member, first -> new ArrayList<>())
+                            .add(transaction));
         }
         return grouped;
     }
 
-    /** The lane carries the revocation of the key that sends the calls, and calls no module of the user. */
-    private static boolean isExempt(Share share) {
-        return share.lane() && !share.member().isEmpty();
+    /**
+     * The member that a transaction of this share can make a suspect. A lane is exempt: it carries the revocation of the
+     * key that sends the calls, and calls no module of the user.
+     */
+    private static Optional<String> suspectable(Share share) {
+        return share.lane() ? Optional.empty() : Optional.of(share.member());
     }
 
     /** Called with the transactions of each final block, whoever proposed it. */
@@ -216,8 +220,8 @@ public final class Isolation {
 
     /** Called as time passes. Allows further trials, and forgets old suspects that have nothing pending. */
     public void expire(BlockTime now) {
-        Map<Submitter, Suspect> old = new LinkedHashMap<>();
-        suspects.forEach((submitter, suspect) -> {
+        Map<String, Suspect> old = new LinkedHashMap<>();
+        suspects.forEach((member, suspect) -> {
             if (suspect.checkedAt.isAfter(now)) {
                 suspect.checkedAt = now; // the clock was set back
             }
@@ -226,11 +230,11 @@ public final class Isolation {
             }
             if (now.isAfter(suspect.checkedAt.plus(EXPIRY))) {
                 suspect.checkedAt = now;
-                old.put(submitter, suspect);
+                old.put(member, suspect);
             }
         });
         if (!old.isEmpty()) {
-            old.keySet().removeAll(pendingSubmitters());
+            old.keySet().removeAll(pendingMembers());
             suspects.keySet().removeAll(old.keySet());
         }
     }
@@ -242,25 +246,25 @@ public final class Isolation {
         if (suspects.isEmpty()) {
             return transaction -> false;
         }
-        Optional<Submitter> tried = nextTrial();
-        return transaction -> pendingSubmitter(transaction.id())
-                .filter(submitter -> tried.isPresent() ? !tried.get().equals(submitter) : !isInSample(submitter))
+        Optional<String> tried = nextTrial();
+        return transaction -> pendingMember(transaction.id())
+                .filter(member -> tried.isPresent() ? !tried.get().equals(member) : !isInSample(member))
                 .isPresent();
     }
 
-    private Optional<Submitter> nextTrial() {
+    private Optional<String> nextTrial() {
         if (!mayTry || suspects.values().stream().noneMatch(Suspect::isDueForTrial)) {
             return Optional.empty();
         }
-        Set<Submitter> pending = pendingSubmitters();
+        Set<String> pending = pendingMembers();
         return suspects.entrySet().stream()
                 .filter(entry -> entry.getValue().isDueForTrial() && pending.contains(entry.getKey()))
                 .max(Comparator.comparingLong(entry -> draw(entry.getValue())))
                 .map(Map.Entry::getKey);
     }
 
-    private boolean isInSample(Submitter submitter) {
-        Suspect suspect = suspects.get(submitter);
+    private boolean isInSample(String member) {
+        Suspect suspect = suspects.get(member);
         return suspect == null
                 || ((suspect.rejectedTrials == 0 || suspect.unresolved.isEmpty())
                         && Long.numberOfTrailingZeros(draw(suspect)) >= halvings);
@@ -274,7 +278,7 @@ public final class Isolation {
         return mix(mix(round.epoch().number()) + round.view().number());
     }
 
-    /** The output function of SplitMix64. The draws may be predictable, since no submitter can influence them. */
+    /** The output function of SplitMix64. The draws may be predictable, since no member can influence them. */
     private static long mix(long value) {
         long bits = (value + 1) * 0x9e3779b97f4a7c15L;
         bits = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;
@@ -285,18 +289,18 @@ public final class Isolation {
     // ---- queries
 
     /**
-     * Whether a pending transaction is of an isolated submitter. It must not start a view's timers, or leaders would
+     * Whether a pending transaction is of an isolated member. It must not start a view's timers, or leaders would
      * propose empty blocks without a pause until it expires (consensus.md, Idle).
      */
     public boolean isIsolated(TransactionId id) {
         return !suspects.isEmpty()
-                && pendingSubmitter(id)
+                && pendingMember(id)
                         .map(suspects::get)
                         .filter(Suspect::isIsolated)
                         .isPresent();
     }
 
-    /** The number of pending transactions that are not of isolated submitters. */
+    /** The number of pending transactions that are not of isolated members. */
     public long countNotIsolated() {
         if (suspects.values().stream().noneMatch(Suspect::isIsolated)) {
             return mempool.count();
@@ -306,7 +310,7 @@ public final class Isolation {
                 .count();
     }
 
-    /** The isolated submitters, at most 32 of them. */
+    /** The isolated members, at most 32 of them. */
     public List<Isolated> isolated() {
         return suspects.entrySet().stream()
                 .filter(entry -> entry.getValue().isIsolated())
@@ -315,20 +319,13 @@ public final class Isolation {
                 .toList();
     }
 
-    private Set<Submitter> pendingSubmitters() {
+    private Set<String> pendingMembers() {
         return mempool.entries().stream()
-                .flatMap(entry -> submitter(entry).stream())
+                .flatMap(entry -> suspectable(entry.share()).stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private Optional<Submitter> pendingSubmitter(TransactionId id) {
-        return mempool.entry(id).flatMap(Isolation::submitter);
-    }
-
-    /** Empty if the transaction is exempt from isolation. */
-    private static Optional<Submitter> submitter(Entry entry) {
-        return isExempt(entry.share())
-                ? Optional.empty()
-                : Optional.of(Submitter.of(entry.share(), entry.transaction()));
+    private Optional<String> pendingMember(TransactionId id) {
+        return mempool.entry(id).flatMap(entry -> suspectable(entry.share()));
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.protocol.mempool.Source.Measure;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
@@ -31,21 +30,19 @@ import java.util.stream.StreamSupport;
  * Holds pending transactions, grouped by source. See consensus.md, Mempool.
  *
  * <p>A member is one source, whichever of its keys signed a transaction and whichever peer relayed it. Its lane is a
- * second one, with limits of its own. Guests' keys cost nothing, so their sources are the clients of this node, and each
- * of its peers.
+ * second one, with limits of its own.
  *
  * <p>Blocks take transactions from each source in turn. When the pool is full, the newest transaction of the largest
- * source is evicted; its origin may send it again. Guests that are clients of this node are never evicted. Not
- * thread-safe.
+ * source is evicted; its origin may send it again. Not thread-safe.
  */
 public final class Mempool {
     /**
-     * Maximum number of guests' transactions with evidence. Blocks take only a few of them, so without this limit they would
-     * accumulate and fill the pool.
+     * Maximum number of transactions with evidence outside the lanes, such as those of instance keys. Blocks take only a few
+     * of them, so without this limit they would accumulate and fill the pool.
      */
     public static final int MAX_EVIDENCE = 16 * Application.MAX_ACCUSATIONS;
 
-    /** Maximum number of transactions with evidence of one guest: as many as a block takes. */
+    /** Maximum number of transactions with evidence that one key has outside its lane: as many as a block takes. */
     public static final int MAX_EVIDENCE_PER_SENDER = Application.MAX_ACCUSATIONS;
 
     /** Maximum number of transactions in a member's lane. */
@@ -59,11 +56,6 @@ public final class Mempool {
     private final MempoolConfig config;
     private final Predicate<Transaction> hasEvidence;
     private final Map<TransactionId, Entry> entries = new LinkedHashMap<>();
-    private final Source clients = new Source();
-    /** Transactions of disconnected peers. They share one source, so that a peer gains nothing by reconnecting. */
-    private final Source departed = new Source();
-
-    private final NavigableMap<PeerId, Source> peers = new TreeMap<>();
     private final NavigableMap<String, Source> members = new TreeMap<>();
     private final NavigableMap<String, Source> lanes = new TreeMap<>();
     private final NavigableMap<PublicKey, Usage> bySender = new TreeMap<>();
@@ -114,27 +106,23 @@ public final class Mempool {
      * Adds a transaction, if there is room. The caller must have asked the application whether it refuses it.
      *
      * @param share whose share it counts against
-     * @param from the peer that sent it; empty for a client of this node
      * @param viewNumber the number of the current view, for {@link #pendingSinceBefore}
      */
-    public Admission add(Verified<Transaction> verified, Share share, Optional<PeerId> from, long viewNumber) {
+    public Admission add(Verified<Transaction> verified, Share share, long viewNumber) {
         Transaction transaction = verified.value();
         if (entries.containsKey(transaction.id())) {
             return new Admission.Known();
         }
-        Entry entry = new Entry(verified, share, viewNumber, hasEvidence.test(transaction), from, sequence++);
+        Entry entry = new Entry(verified, share, viewNumber, hasEvidence.test(transaction), sequence++);
         Optional<Admission.Rejected> refused =
                 entry.isInLane() ? makeRoomInLane(entry) : overQuota(entry).or(() -> makeRoom(entry));
         if (refused.isPresent()) {
             return refused.get();
         }
         entries.put(transaction.id(), entry);
-        if (entry.isOfMember()) {
-            sourcesOfMembers(entry).putIfAbsent(share.member(), new Source());
-        } else {
-            from.ifPresent(peer -> peers.putIfAbsent(peer, new Source()));
-        }
-        source(entry).put(entry);
+        sourcesLike(entry)
+                .computeIfAbsent(share.member(), first -> new Source())
+                .put(entry);
         if (!entry.isInLane()) {
             used = used.plus(entry);
             bySender.put(transaction.sender(), usageWith(entry));
@@ -175,17 +163,13 @@ public final class Mempool {
         return Optional.of(new Admission.Rejected(new Rejection(code, reason + "; retry later")));
     }
 
-    private NavigableMap<String, Source> sourcesOfMembers(Entry entry) {
+    private NavigableMap<String, Source> sourcesLike(Entry entry) {
         return entry.isInLane() ? lanes : members;
     }
 
     /** The source of an entry; a new empty one if nothing of it is pending. */
     private Source source(Entry entry) {
-        return entry.isOfMember()
-                ? sourcesOfMembers(entry).getOrDefault(entry.share().member(), new Source())
-                : entry.from()
-                        .map(peer -> peers.getOrDefault(peer, new Source()))
-                        .orElse(clients);
+        return sourcesLike(entry).getOrDefault(entry.share().member(), new Source());
     }
 
     /** Evicts transactions of larger sources, or else of the member's larger keys, until the entry fits. */
@@ -194,12 +178,9 @@ public final class Mempool {
         int size = entry.transaction().size();
         while (used.count() >= config.transactions() || used.bytes() + size > config.bytes()) {
             Measure measure = used.bytes() + size > config.bytes() ? Measure.BYTES : Measure.COUNT;
-            // At equal shares a client has priority over a peer: it may know no other node.
-            long margin = entry.from().isEmpty() && !entry.isOfMember() ? 0 : measure.of(1, size);
-            Optional<Entry> evicted = Stream.of(List.of(departed), peers.values(), members.values())
-                    .flatMap(Collection::stream)
+            Optional<Entry> evicted = members.values().stream()
                     .max(Comparator.comparingLong(source -> source.size(measure)))
-                    .filter(largest -> largest.size(measure) > own.size(measure) + margin)
+                    .filter(largest -> largest.size(measure) > own.size(measure) + measure.of(1, size))
                     .flatMap(largest -> largest.toEvict(measure))
                     .or(() -> own.toEvictFor(entry, measure));
             if (evicted.isEmpty()) {
@@ -229,27 +210,16 @@ public final class Mempool {
         return Optional.empty();
     }
 
-    /**
-     * Called when a peer disconnects. Guests' transactions from it stay, but share one source with those of other
-     * disconnected peers.
-     */
-    public void disconnected(PeerId peer) {
-        Optional.ofNullable(peers.remove(peer)).ifPresent(gone -> gone.addTo(departed));
-    }
-
     /** How many transactions each source has. */
     public Backlog backlog() {
         SortedMap<String, Backlog.Member> ofMembers = new TreeMap<>();
         members.forEach((name, source) ->
                 ofMembers.put(name, new Backlog.Member(source.count(), source.keysWith(Backlog.BUSY))));
-        List<Integer> ofPeers = Stream.concat(Stream.of(departed), peers.values().stream())
-                .map(Source::count)
-                .toList();
-        return new Backlog(clients.count(), ofPeers, ofMembers);
+        return new Backlog(ofMembers);
     }
 
     /**
-     * Removes the transactions of members' keys that may no longer send them. To keep this cheap, each call takes the next
+     * Removes the transactions of keys that may no longer send them. To keep this cheap, each call takes the next
      * {@link #KEYS_PER_CHECK} keys, and tests a key's later transactions only if its oldest is refused.
      */
     public void dropRefused(Predicate<Transaction> isRefused) {
@@ -288,10 +258,9 @@ public final class Mempool {
         return entries.values();
     }
 
-    /** The member whose share a pending transaction uses; empty for a guest, or if it is not pending. */
-    public String memberOf(TransactionId id) {
-        Entry entry = entries.get(id);
-        return entry == null ? "" : entry.share().member();
+    /** The member whose share a transaction uses; empty if the transaction is not pending. */
+    public Optional<String> memberOf(TransactionId id) {
+        return entry(id).map(entry -> entry.share().member());
     }
 
     /** Removes final transactions; ids that are not pending are ignored. */
@@ -317,13 +286,8 @@ public final class Mempool {
             return;
         }
         Transaction transaction = entry.transaction();
-        long now = sequence++;
-        if (!source(entry).remove(entry, now)) {
-            departed.remove(entry, now); // its peer has disconnected since
-        }
-        // A transaction may arrive after its peer has left. Then nothing else would remove the source.
-        entry.from().ifPresent(peer -> removeIfEmpty(peers, peer));
-        removeIfEmpty(sourcesOfMembers(entry), entry.share().member());
+        source(entry).remove(entry, sequence++);
+        sourcesLike(entry).computeIfPresent(entry.share().member(), (member, left) -> left.count() == 0 ? null : left);
         byExpiry.remove(Deadline.of(transaction));
         bytes -= transaction.size();
         if (!entry.isInLane()) {
@@ -331,10 +295,6 @@ public final class Mempool {
             bySender.computeIfPresent(
                     transaction.sender(), (sender, usage) -> usage.count() > 1 ? usage.minus(entry) : null);
         }
-    }
-
-    private static <K> void removeIfEmpty(Map<K, Source> sources, K key) {
-        sources.computeIfPresent(key, (same, left) -> left.count() == 0 ? null : left);
     }
 
     /**
@@ -349,9 +309,7 @@ public final class Mempool {
 
     private Turns turns() {
         Turns turns = new Turns();
-        Stream.of(List.of(clients, departed), peers.values(), members.values(), lanes.values())
-                .flatMap(Collection::stream)
-                .forEach(source -> source.addTo(turns));
+        Stream.concat(members.values().stream(), lanes.values().stream()).forEach(source -> source.addTo(turns));
         return turns;
     }
 
@@ -378,11 +336,6 @@ public final class Mempool {
             chosen.add(entry.verified());
         }
         return chosen;
-    }
-
-    /** Number of peers for which something is kept. */
-    int peers() {
-        return peers.size();
     }
 
     /** Number of pending transactions. */

@@ -6,13 +6,14 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The transactions that have one share of the mempool and of a block. Each key of a member has a queue of its own.
- * Guests' keys cost nothing, so they share one.
+ * The transactions that have one share of the mempool and of a block. They belong to one member, and each
+ * of its keys has a queue of its own.
  */
 final class Source {
     /** What the mempool is short of. */
@@ -36,41 +37,34 @@ final class Source {
         }
     }
 
-    private final Map<Optional<PublicKey>, Queue> queues = new LinkedHashMap<>();
+    private final Map<PublicKey, Queue> queues = new LinkedHashMap<>();
     private int count;
     private long bytes;
     /** The sequence number at which the oldest transaction of a queue last left the pool. */
     private long servedAt;
 
-    private static Optional<PublicKey> keyOf(Entry entry) {
-        return entry.isOfMember() ? Optional.of(entry.transaction().sender()) : Optional.empty();
-    }
-
     void put(Entry entry) {
-        Queue queue = queues.computeIfAbsent(keyOf(entry), key -> new Queue());
+        Queue queue = queues.computeIfAbsent(entry.transaction().sender(), key -> new Queue());
         queue.entries.put(entry.number(), entry);
         queue.bytes += entry.transaction().size();
         count++;
         bytes += entry.transaction().size();
     }
 
-    /** False if the entry is not here. */
-    boolean remove(Entry entry, long now) {
-        Queue queue = queues.get(keyOf(entry));
-        if (queue == null || queue.entries.remove(entry.number()) == null) {
-            return false;
-        }
+    /** Removes an entry, which must be here. {@code now} is the current sequence number of the pool. */
+    void remove(Entry entry, long now) {
+        Queue queue = Objects.requireNonNull(queues.get(entry.transaction().sender()));
+        queue.entries.remove(entry.number());
         if (queue.entries.isEmpty() || queue.entries.firstKey() > entry.number()) {
             queue.servedAt = now;
             servedAt = now;
         }
         if (queue.entries.isEmpty()) {
-            queues.remove(keyOf(entry));
+            queues.remove(entry.transaction().sender());
         }
         queue.bytes -= entry.transaction().size();
         count--;
         bytes -= entry.transaction().size();
-        return true;
     }
 
     int count() {
@@ -88,7 +82,7 @@ final class Source {
 
     /** What to evict here for a new entry: empty unless another queue would still be as large as the entry's own. */
     Optional<Entry> toEvictFor(Entry entry, Measure measure) {
-        Queue own = queues.getOrDefault(keyOf(entry), new Queue());
+        Queue own = queues.getOrDefault(entry.transaction().sender(), new Queue());
         long wanted = own.size(measure) + measure.of(1, entry.transaction().size());
         return largest(measure)
                 .filter(queue -> queue.size(measure) > wanted)
@@ -97,11 +91,6 @@ final class Source {
 
     private Optional<Queue> largest(Measure measure) {
         return queues.values().stream().max(Comparator.comparingLong(queue -> queue.size(measure)));
-    }
-
-    /** Adds all transactions to another source. */
-    void addTo(Source other) {
-        queues.values().forEach(queue -> queue.entries.values().forEach(other::put));
     }
 
     /** Adds this source as one sequence, in which its queues take turns. */
@@ -121,8 +110,8 @@ final class Source {
         SortedMap<PublicKey, Integer> found = new TreeMap<>();
         if (count >= least) {
             queues.forEach((key, queue) -> {
-                if (key.isPresent() && queue.entries.size() >= least) {
-                    found.put(key.get(), queue.entries.size());
+                if (queue.entries.size() >= least) {
+                    found.put(key, queue.entries.size());
                 }
             });
         }

@@ -48,14 +48,13 @@ public record TransactionFilter(Application application, BlockStore store, Boole
     }
 
     private Optional<Rejection> checkDiskReserve(Transaction transaction) {
-        return diskLow.getAsBoolean()
-                        && !application.share(store.state(), transaction).lane()
+        return diskLow.getAsBoolean() && share(transaction).filter(Share::lane).isEmpty()
                 ? Optional.of(DISK_FULL)
                 : Optional.empty();
     }
 
     @Override
-    public Share share(Transaction transaction) {
+    public Optional<Share> share(Transaction transaction) {
         return application.share(store.state(), transaction);
     }
 

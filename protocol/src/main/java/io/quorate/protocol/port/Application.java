@@ -83,10 +83,11 @@ public interface Application {
         return Optional.empty();
     }
 
-    /** Whose share of the mempool and of a block a transaction uses. As cheap as {@link #checkSender}. */
-    default Share share(ReadableState state, Transaction transaction) {
-        return Share.GUEST;
-    }
+    /**
+     * Whose share of the mempool and of a block a transaction uses. It is empty only if the sender is no active key of a
+     * member, in which case {@link #checkInclusion} rejects the transaction. As cheap as {@link #checkSender}.
+     */
+    Optional<Share> share(ReadableState state, Transaction transaction);
 
     /** The names of the modules that an admitted transaction calls, for messages to the operator. */
     default List<String> modulesCalledBy(Transaction transaction) {
@@ -145,12 +146,10 @@ public interface Application {
     /**
      * The share that a transaction counts against.
      *
-     * @param member the name of the sender's member; empty for a guest
+     * @param member the name of the sender's member
      * @param lane whether it takes the member's reserved lane: an owner request, a revocation or evidence
      */
-    record Share(String member, boolean lane) {
-        public static final Share GUEST = new Share("", false);
-    }
+    record Share(String member, boolean lane) {}
 
     /** The outcome of execution. */
     sealed interface Outcome {

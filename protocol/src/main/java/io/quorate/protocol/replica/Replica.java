@@ -375,7 +375,7 @@ public final class Replica implements Ingress.Knowledge {
     private void onDisconnected(PeerId peer) {
         peers.disconnected(peer);
         evidenceGossip.onDisconnected(peer);
-        pool.disconnected(peer);
+
         forwarder.disconnected(peer);
         sentBlocks.disconnected(peer);
     }

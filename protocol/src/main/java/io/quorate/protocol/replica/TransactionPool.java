@@ -115,8 +115,12 @@ final class TransactionPool {
         if (rejection.isPresent()) {
             return rejection;
         }
-        Share share = replicaPorts.application().share(replicaPorts.store().state(), transaction);
-        Admission admission = mempool.add(verified, share, from, viewsEntered);
+        // The sender has passed the check on this very state, so it is a key of a member.
+        Share share = replicaPorts
+                .application()
+                .share(replicaPorts.store().state(), transaction)
+                .orElseThrow();
+        Admission admission = mempool.add(verified, share, viewsEntered);
         if (admission instanceof Admission.Rejected rejected) {
             return Optional.of(rejected.rejection());
         }
@@ -189,7 +193,7 @@ final class TransactionPool {
     }
 
     private void forward(PeerId peer, Transaction transaction) {
-        forwarder.add(peer, transaction, mempool.memberOf(transaction.id()));
+        mempool.memberOf(transaction.id()).ifPresent(member -> forwarder.add(peer, transaction, member));
     }
 
     /** Whether a transaction is in the mempool. */
@@ -327,10 +331,6 @@ final class TransactionPool {
         isolation.expire(time);
         banned.values().removeIf(time::isAfter);
         own.values().removeIf(transaction -> time.isAfter(transaction.expiry()));
-    }
-
-    void disconnected(PeerId peer) {
-        mempool.disconnected(peer);
     }
 
     /**

@@ -24,7 +24,7 @@ class TransactionAdmissionTest {
     private static final Optional<Rejection> NO = Optional.of(new Rejection("NO", "refused by the test"));
 
     private final List<String> charged = new ArrayList<>();
-    private Share share = new Share("acme", false);
+    private Optional<Share> share = Optional.of(new Share("acme", false));
     private Optional<Rejection> refused = Optional.empty();
     private Optional<Rejection> withheld = Optional.empty();
     private boolean hasTimeLeft = true;
@@ -39,7 +39,7 @@ class TransactionAdmissionTest {
                 }
 
                 @Override
-                public Share share(Transaction transaction) {
+                public Optional<Share> share(Transaction transaction) {
                     return share;
                 }
 
@@ -135,10 +135,9 @@ class TransactionAdmissionTest {
     }
 
     @Test
-    void thePeerPaysForAGuest() {
-        share = Share.GUEST;
-
-        assertThat(isAdmitted(signed())).isTrue();
+    void aKeyThatIsRevokedDuringTheChecksIsNotAdmitted() {
+        share = Optional.empty();
+        assertThat(isAdmitted(signed())).isFalse();
 
         assertThat(charged).containsExactly("peer");
     }

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
 
 /** What one leader proposes after rejections: consensus.md, Isolation. */
 class IsolationTest {
-    private static final Isolated EVIL = new Isolated(new Submitter.Member("evil"), List.of("dice"));
+    private static final Isolated EVIL = new Isolated("evil", List.of("dice"));
 
     private final Samples samples = new Samples(1);
     private final Transaction like = samples.transaction();
     private final Map<TransactionId, Share> shares = new LinkedHashMap<>();
     private final Mempool mempool = new Mempool(new MempoolConfig(10_000, 16 << 20, 10_000), any -> false);
-    private final Isolation isolation =
-            new Isolation(mempool, transaction -> shares.get(transaction.id()), any -> List.of("dice"));
+    private final Isolation isolation = new Isolation(
+            mempool, transaction -> Optional.ofNullable(shares.get(transaction.id())), any -> List.of("dice"));
     private BlockTime now = BlockTime.EPOCH;
     private long view;
 
@@ -48,7 +48,7 @@ class IsolationTest {
 
     private Transaction add(String member, boolean lane) {
         Transaction transaction = transaction(member, lane);
-        assertThat(mempool.add(Verified.trusted(transaction), shares.get(transaction.id()), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(transaction), shares.get(transaction.id()), 0))
                 .isInstanceOf(Admission.Added.class);
         return transaction;
     }

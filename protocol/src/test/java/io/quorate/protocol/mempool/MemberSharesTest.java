@@ -7,23 +7,20 @@ import io.quorate.protocol.Samples;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The mempool with members' transactions: consensus.md, Mempool. */
+/** How members share the mempool: consensus.md, Mempool. */
 class MemberSharesTest {
     private static final int CAPACITY = 1_000;
     private static final Share ACME = new Share("acme", false);
     private static final Share EVIL = new Share("evil", false);
     private static final Share ACME_LANE = new Share("acme", true);
     private static final Share EVIL_LANE = new Share("evil", true);
-    private static final Optional<PeerId> CLIENT = Optional.empty();
 
     private final Samples samples = new Samples(1);
     private final Transaction like = samples.transaction();
@@ -45,14 +42,14 @@ class MemberSharesTest {
         return transaction(sender, List.of(new byte[1]));
     }
 
-    private boolean add(Transaction transaction, Share share, Optional<PeerId> from) {
-        return mempool.add(Verified.trusted(transaction), share, from, 0) instanceof Admission.Added;
+    private boolean add(Transaction transaction, Share share) {
+        return mempool.add(Verified.trusted(transaction), share, 0) instanceof Admission.Added;
     }
 
     private List<Transaction> add(int count, PublicKey sender, Share share) {
         return Stream.generate(() -> transaction(sender))
                 .limit(count)
-                .filter(transaction -> add(transaction, share, CLIENT))
+                .filter(transaction -> add(transaction, share))
                 .toList();
     }
 
@@ -60,16 +57,16 @@ class MemberSharesTest {
         return mempool.inFairOrder(any -> false).map(Verified::value).toList();
     }
 
-    /** A new key for each transaction, and a new peer for every second. */
+    /** A new key for each transaction. */
     private void floodWithManyKeys() {
         for (int i = 0; i < 2 * CAPACITY; i++) {
-            add(transaction(key()), EVIL, i % 2 == 0 ? CLIENT : Optional.of(new PeerId("peer" + i)));
+            add(transaction(key()), EVIL);
         }
         assertThat(mempool.count()).isEqualTo(CAPACITY);
     }
 
     @Test
-    void aMemberHasOneShareHoweverManyKeysAndPeersItUses() {
+    void aMemberHasOneShareHoweverManyKeysItUses() {
         floodWithManyKeys();
 
         List<Transaction> own = add(CAPACITY, honest, ACME);
@@ -81,15 +78,14 @@ class MemberSharesTest {
     }
 
     @Test
-    void aRelayedTransactionCountsAgainstItsSendersShare() {
-        Optional<PeerId> sentry = Optional.of(new PeerId("sentry"));
+    void aTransactionOvertakesAnotherMembersBacklog() {
+
         for (int i = 0; i < CAPACITY; i++) {
-            add(transaction(stolen), EVIL, sentry);
+            add(transaction(stolen), EVIL);
         }
         Transaction own = transaction(honest);
 
-        assertThat(add(own, ACME, sentry)).isTrue();
-        mempool.disconnected(sentry.get());
+        assertThat(add(own, ACME)).isTrue();
 
         assertThat(inOrder().subList(0, 2)).contains(own);
         assertThat(mempool.pendingSinceBefore(1, 2, 1 << 20))
@@ -102,7 +98,7 @@ class MemberSharesTest {
     @ValueSource(ints = {0, 20_000})
     void neitherEmptyNorLongTransactionsGainAShareOfABlock(int bytes) {
         for (int i = 0; i < 100; i++) {
-            add(transaction(stolen, bytes == 0 ? List.of() : List.of(new byte[bytes])), EVIL, CLIENT);
+            add(transaction(stolen, bytes == 0 ? List.of() : List.of(new byte[bytes])), EVIL);
         }
         List<Transaction> own = add(50, honest, ACME);
 
@@ -111,13 +107,12 @@ class MemberSharesTest {
 
     @Test
     void aMemberThatFillsThePoolWithBytesIsEvictedForAnother() {
-        while (add(transaction(stolen, List.of(new byte[20_000])), EVIL, CLIENT)) {
+        while (add(transaction(stolen, List.of(new byte[20_000])), EVIL)) {
             assertThat(mempool.bytes()).isLessThanOrEqualTo(4 << 20);
         }
-        add(transaction(key(), List.of(new byte[20_000])), EVIL, CLIENT);
+        add(transaction(key(), List.of(new byte[20_000])), EVIL);
 
-        assertThat(add(transaction(honest, List.of(new byte[60_000])), ACME, CLIENT))
-                .isTrue();
+        assertThat(add(transaction(honest, List.of(new byte[60_000])), ACME)).isTrue();
         assertThat(mempool.bytes()).isLessThanOrEqualTo(4 << 20);
     }
 
@@ -159,13 +154,13 @@ class MemberSharesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 60_000})
     void aStolenKeyCannotKeepItsRevocationOutOfTheLane(int bytes) {
-        while (add(transaction(stolen, List.of(new byte[bytes])), ACME_LANE, CLIENT)) {
+        while (add(transaction(stolen, List.of(new byte[bytes])), ACME_LANE)) {
             assertThat(mempool.bytes()).isLessThan(Mempool.LANE_BYTES + Transaction.MAX_BYTES);
         }
 
         Transaction revocation = transaction(honest);
 
-        assertThat(add(revocation, ACME_LANE, CLIENT)).isTrue();
+        assertThat(add(revocation, ACME_LANE)).isTrue();
         assertThat(inOrder().subList(0, 2)).contains(revocation);
     }
 

@@ -8,14 +8,12 @@ import io.quorate.protocol.Samples;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -25,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The mempool with guests' transactions. */
+/** The limits and the order of the mempool. {@link MemberSharesTest} tests how members share it. */
 class MempoolTest {
-    private static final Share GUEST = new Share("", false);
+    private static final Share ACME = new Share("acme", false);
 
     /** No transaction in these tests carries evidence. */
     private static boolean accuses(Transaction transaction) {
@@ -52,90 +50,23 @@ class MempoolTest {
     void aKnownTransactionKeepsItsPosition() {
         Mempool mempool = mempool(10, 10);
         List<Transaction> given = addAll(mempool, 3);
-        assertThat(mempool.add(Verified.trusted(given.get(0)), GUEST, Optional.empty(), 9))
-                .isEqualTo(new Admission.Known());
+        assertThat(mempool.add(Verified.trusted(given.get(0)), ACME, 9)).isEqualTo(new Admission.Known());
         assertThat(all(mempool)).isEqualTo(given);
         assertThat(mempool.contains(given.get(1).id())).isTrue();
         assertThat(mempool.get(given.get(1).id())).map(Verified::value).contains(given.get(1));
         assertThat(mempool.get(new TransactionId(samples.hash()))).isEmpty();
     }
 
-    private Transaction add(Mempool mempool, Optional<PeerId> from) {
-        Transaction transaction = samples.transaction();
-        assertThat(mempool.add(Verified.trusted(transaction), GUEST, from, 0)).isEqualTo(new Admission.Added());
-        return transaction;
-    }
-
-    /**
-     * Anybody can create peers and senders, so they can't evict transactions of this node's clients: consensus.md,
-     * Mempool.
-     */
-    @Test
-    void aPeerThatFillsTheMempoolIsEvictedForOthers() {
-        Optional<PeerId> eve = Optional.of(new PeerId("12D3eve"));
-        Optional<PeerId> bob = Optional.of(new PeerId("12D3bob"));
-        Mempool mempool = mempool(4, 4);
-        Transaction first = add(mempool, eve);
-        add(mempool, eve);
-        add(mempool, eve);
-        add(mempool, eve);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), GUEST, eve, 0)))
-                .isEqualTo("MEMPOOL_FULL");
-
-        Transaction client = add(mempool, Optional.empty());
-        Transaction other = add(mempool, bob);
-        assertThat(all(mempool))
-                .as("sources take turns")
-                .startsWith(first, client, other)
-                .hasSize(4);
-        Transaction second = add(mempool, Optional.empty());
-        assertThat(all(mempool)).containsExactly(first, client, other, second);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), GUEST, eve, 0)))
-                .as("clients' transactions are not dropped")
-                .isEqualTo("MEMPOOL_FULL");
-    }
-
-    @Test
-    void aClientsTransactionWaitsForOneOfEachOtherSource() {
-        PeerId eve = new PeerId("12D3eve");
-        Mempool mempool = mempool(100, 100);
-        for (int i = 0; i < 50; i++) {
-            add(mempool, Optional.of(eve));
-        }
-        assertThat(mempool.backlog().aheadOf(GUEST, anna)).isEqualTo(1);
-        add(mempool, Optional.empty());
-        assertThat(mempool.backlog().aheadOf(GUEST, anna)).isEqualTo(3);
-
-        mempool.disconnected(eve);
-        for (int i = 0; i < 10; i++) {
-            add(mempool, Optional.of(eve));
-        }
-        assertThat(mempool.backlog().aheadOf(GUEST, anna))
-                .as("eve counts twice: before and after reconnecting")
-                .isEqualTo(5);
-        assertThat(mempool.dropExpired(new BlockTime(Long.MAX_VALUE))).hasSize(61);
-        assertThat(mempool.backlog().aheadOf(GUEST, anna)).isZero();
-    }
-
-    @Test
-    void nothingStaysOfAPeerWhoseTransactionCameAfterItHadLeft() {
-        PeerId eve = new PeerId("12D3eve");
-        Mempool mempool = mempool(100, 100);
-        mempool.disconnected(eve);
-        mempool.remove(List.of(add(mempool, Optional.of(eve)).id()));
-        assertThat(mempool.peers()).isZero();
-    }
-
     @Test
     void aFullMempoolRefusesNewTransactions() {
         Mempool mempool = mempool(3, 3);
         List<Transaction> given = addAll(mempool, 3);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), GUEST, Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), ACME, 0)))
                 .isEqualTo("MEMPOOL_FULL");
         assertThat(all(mempool)).isEqualTo(given);
 
         mempool.remove(List.of(given.get(0).id()));
-        assertThat(mempool.add(Verified.trusted(samples.transaction()), GUEST, Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction()), ACME, 0))
                 .isEqualTo(new Admission.Added());
     }
 
@@ -148,30 +79,22 @@ class MempoolTest {
         List<Transaction> given = new ArrayList<>();
         for (int i = 0; i < Mempool.MAX_EVIDENCE_PER_SENDER; i++) {
             given.add(accusation(accuser, i));
-            assertThat(mempool.add(Verified.trusted(given.get(i)), GUEST, Optional.empty(), 0))
-                    .isEqualTo(new Admission.Added());
+            assertThat(mempool.add(Verified.trusted(given.get(i)), ACME, 0)).isEqualTo(new Admission.Added());
         }
         Transaction more = accusation(accuser, 1_000);
-        assertThat(code(mempool.add(Verified.trusted(more), GUEST, Optional.empty(), 0)))
-                .isEqualTo("TOO_MANY_PENDING");
+        assertThat(code(mempool.add(Verified.trusted(more), ACME, 0))).isEqualTo("SENDER_SHARE");
 
         while (mempool.count() < Mempool.MAX_EVIDENCE) {
             assertThat(mempool.add(
-                            Verified.trusted(accusation(samples.transaction().sender(), 0)),
-                            GUEST,
-                            Optional.empty(),
-                            0))
+                            Verified.trusted(accusation(samples.transaction().sender(), 0)), ACME, 0))
                     .isEqualTo(new Admission.Added());
         }
         Transaction another = accusation(samples.transaction().sender(), 0);
-        assertThat(code(mempool.add(Verified.trusted(another), GUEST, Optional.empty(), 0)))
-                .isEqualTo("MEMPOOL_FULL");
-        assertThat(mempool.add(Verified.trusted(ordinary(accuser)), GUEST, Optional.empty(), 0))
-                .isEqualTo(new Admission.Added());
+        assertThat(code(mempool.add(Verified.trusted(another), ACME, 0))).isEqualTo("MEMPOOL_FULL");
+        assertThat(mempool.add(Verified.trusted(ordinary(accuser)), ACME, 0)).isEqualTo(new Admission.Added());
 
         mempool.remove(List.of(given.get(0).id()));
-        assertThat(mempool.add(Verified.trusted(more), GUEST, Optional.empty(), 0))
-                .isEqualTo(new Admission.Added());
+        assertThat(mempool.add(Verified.trusted(more), ACME, 0)).isEqualTo(new Admission.Added());
     }
 
     private Transaction accusation(PublicKey sender, int salt) {
@@ -192,14 +115,12 @@ class MempoolTest {
     void bytesAreLimitedToo() {
         Mempool mempool = new Mempool(new MempoolConfig(1_000, Transaction.MAX_BYTES, 1_000), MempoolTest::accuses);
         int admitted = 0;
-        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), GUEST, Optional.empty(), 0)
-                instanceof Admission.Added) {
+        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), ACME, 0) instanceof Admission.Added) {
             admitted++;
         }
         assertThat(admitted).isBetween(3, 13);
         assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
-        assertThat(code(mempool.add(
-                        Verified.trusted(samples.transaction(bela, 1, 60_000 / 3)), GUEST, Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction(bela, 1, 60_000 / 3)), ACME, 0)))
                 .isEqualTo("MEMPOOL_FULL");
     }
 
@@ -207,15 +128,15 @@ class MempoolTest {
     void aSenderIsLimitedToItsShareOfTransactions() {
         Mempool mempool = mempool(10, 2);
         Transaction first = samples.transaction(anna, 1, 1);
-        mempool.add(Verified.trusted(first), GUEST, Optional.empty(), 0);
-        mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), GUEST, Optional.empty(), 0);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), GUEST, Optional.empty(), 0)))
-                .isEqualTo("TOO_MANY_PENDING");
-        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 1)), GUEST, Optional.empty(), 0))
+        mempool.add(Verified.trusted(first), ACME, 0);
+        mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), ACME, 0);
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), ACME, 0)))
+                .isEqualTo("SENDER_SHARE");
+        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 1)), ACME, 0))
                 .isEqualTo(new Admission.Added());
 
         mempool.remove(List.of(first.id()));
-        assertThat(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), GUEST, Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), ACME, 0))
                 .isEqualTo(new Admission.Added());
     }
 
@@ -227,15 +148,13 @@ class MempoolTest {
                 .isEqualTo(Transaction.MAX_BYTES);
 
         Mempool mempool = new Mempool(new MempoolConfig(100, 4L * Transaction.MAX_BYTES, 25), MempoolTest::accuses);
-        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), GUEST, Optional.empty(), 0)
-                instanceof Admission.Added) {
+        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), ACME, 0) instanceof Admission.Added) {
             assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
         }
         assertThat(mempool.count()).isLessThan(25);
-        assertThat(code(mempool.add(
-                        Verified.trusted(samples.transaction(anna, 1, 20_000)), GUEST, Optional.empty(), 0)))
-                .isEqualTo("TOO_MANY_PENDING");
-        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 20_000)), GUEST, Optional.empty(), 0))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 20_000)), ACME, 0)))
+                .isEqualTo("SENDER_SHARE");
+        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 20_000)), ACME, 0))
                 .isEqualTo(new Admission.Added());
     }
 
@@ -244,8 +163,8 @@ class MempoolTest {
         Mempool mempool = mempool(10, 10);
         Transaction late = samples.transaction(anna, 200, 1);
         Transaction soon = samples.transaction(anna, 100, 1);
-        mempool.add(Verified.trusted(late), GUEST, Optional.empty(), 0);
-        mempool.add(Verified.trusted(soon), GUEST, Optional.empty(), 0);
+        mempool.add(Verified.trusted(late), ACME, 0);
+        mempool.add(Verified.trusted(soon), ACME, 0);
         assertThat(mempool.dropExpired(new BlockTime(100))).isEmpty();
         assertThat(mempool.dropExpired(new BlockTime(101))).containsExactly(soon.id());
         assertThat(all(mempool)).containsExactly(late);
@@ -282,9 +201,9 @@ class MempoolTest {
         Transaction inSeven = samples.transaction();
         Transaction inEight = samples.transaction();
         Transaction inNine = samples.transaction();
-        mempool.add(Verified.trusted(inSeven), GUEST, Optional.empty(), 7);
-        mempool.add(Verified.trusted(inEight), GUEST, Optional.empty(), 8);
-        mempool.add(Verified.trusted(inNine), GUEST, Optional.empty(), 9);
+        mempool.add(Verified.trusted(inSeven), ACME, 7);
+        mempool.add(Verified.trusted(inEight), ACME, 8);
+        mempool.add(Verified.trusted(inNine), ACME, 9);
         assertThat(values(mempool.pendingSinceBefore(9, 10, 1 << 20))).containsExactly(inSeven, inEight);
         assertThat(values(mempool.pendingSinceBefore(9, 1, 1 << 20))).containsExactly(inSeven);
         assertThat(mempool.pendingSinceBefore(7, 10, 1 << 20)).isEmpty();
@@ -331,7 +250,7 @@ class MempoolTest {
                                 step + random.nextInt(100),
                                 random.nextInt(6_000));
                 ever.add(transaction);
-                assertThat(code(mempool.add(Verified.trusted(transaction), GUEST, Optional.empty(), step)))
+                assertThat(code(mempool.add(Verified.trusted(transaction), ACME, step)))
                         .as(context)
                         .isEqualTo(model.add(transaction, step));
             } else if (choice < 8 && !ever.isEmpty()) {
@@ -433,11 +352,11 @@ class MempoolTest {
     }
 
     private List<Transaction> addAll(Mempool mempool, int count) {
-        List<Transaction> given =
-                Stream.generate(samples::transaction).limit(count).toList();
+        List<Transaction> given = Stream.generate(() -> samples.transaction(anna, 1_000, 1))
+                .limit(count)
+                .toList();
         for (Transaction transaction : given) {
-            assertThat(mempool.add(Verified.trusted(transaction), GUEST, Optional.empty(), 0))
-                    .isEqualTo(new Admission.Added());
+            assertThat(mempool.add(Verified.trusted(transaction), ACME, 0)).isEqualTo(new Admission.Added());
         }
         return given;
     }
@@ -464,10 +383,10 @@ class MempoolTest {
         Mempool mempool = mempool(1_000, 1_000);
         for (int i = 0; i < 400; i++) {
             Transaction costly = of(anna, i, List.of(new byte[20]));
-            mempool.add(Verified.trusted(costly), GUEST, Optional.of(new PeerId("12D3eve" + i % 8)), 0);
+            mempool.add(Verified.trusted(costly), new Share("evil-" + i % 8, false), 0);
         }
         Transaction honest = of(bela, 0, List.of(new byte[bytes]));
-        mempool.add(Verified.trusted(honest), GUEST, Optional.empty(), 0);
+        mempool.add(Verified.trusted(honest), ACME, 0);
 
         int blocks = 0;
         while (mempool.contains(honest.id())) {
@@ -482,7 +401,8 @@ class MempoolTest {
     void aLeaderCannotUseUpASourcesTurnWithALaterTransaction() {
         Mempool mempool = mempool(10, 10);
         List<Transaction> own = addAll(mempool, 2);
-        Transaction other = add(mempool, Optional.of(new PeerId("12D3eve")));
+        Transaction other = samples.transaction();
+        mempool.add(Verified.trusted(other), new Share("bolt", false), 0);
 
         mempool.remove(List.of(own.get(1).id()));
 

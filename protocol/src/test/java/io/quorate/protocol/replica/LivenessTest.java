@@ -419,6 +419,11 @@ class LivenessTest {
         }
 
         @Override
+        public Optional<Share> share(ReadableState state, Transaction transaction) {
+            return log.share(state, transaction);
+        }
+
+        @Override
         public byte[] accusation(Evidence evidence) {
             return log.accusation(evidence);
         }

@@ -119,6 +119,12 @@ class LogApplication implements Application {
                 : Optional.empty();
     }
 
+    /** Each key is a member of its own. */
+    @Override
+    public Optional<Share> share(ReadableState state, Transaction transaction) {
+        return Optional.of(new Share(transaction.sender().toHex(), false));
+    }
+
     private static StateKey seen(TransactionId id) {
         return StateKey.of("seen/" + id);
     }

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A replica on a chain of members: consensus.md, Mempool. */
+/** What a replica does with the senders of transactions: consensus.md, Mempool. */
 class SenderRightsTest {
     private static final Signer ACME = TestChain.signer(70);
     private static final Signer BOLT = TestChain.signer(71);
@@ -67,8 +67,9 @@ class SenderRightsTest {
         }
 
         @Override
-        public Share share(ReadableState state, Transaction transaction) {
-            return new Share(members.get(transaction.sender()), isAccusation(transaction));
+        public Optional<Share> share(ReadableState state, Transaction transaction) {
+            return Optional.ofNullable(members.get(transaction.sender()))
+                    .map(member -> new Share(member, isAccusation(transaction)));
         }
     }
 

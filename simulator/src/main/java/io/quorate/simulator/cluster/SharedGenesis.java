@@ -74,7 +74,7 @@ public class SharedGenesis implements Application {
     }
 
     @Override
-    public Share share(ReadableState state, Transaction transaction) {
+    public Optional<Share> share(ReadableState state, Transaction transaction) {
         return application.share(state, transaction);
     }
 

@@ -15,7 +15,6 @@ import io.quorate.chain.module.ReadContext;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.mempool.Isolation;
 import io.quorate.protocol.mempool.Isolation.Isolated;
-import io.quorate.protocol.mempool.Submitter;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.module.ModuleSetup;
@@ -43,7 +42,7 @@ class DisagreementTest {
     private static final Empty EMPTY = Empty.getDefaultInstance();
     private static final Operation CALL = Operation.of(MODULE, EMPTY);
     private static final Duration SOON = Duration.ofSeconds(3);
-    private static final Isolated FIRST_MEMBER = new Isolated(new Submitter.Member("node-0"), List.of(MODULE));
+    private static final Isolated FIRST_MEMBER = new Isolated("node-0", List.of(MODULE));
 
     private Cluster cluster;
     private long executions;
@@ -164,8 +163,8 @@ class DisagreementTest {
             assertWritesBecomeFinal(6, Duration.ofSeconds(5));
         }
 
-        assertThat(isolatedByEachNode().stream().flatMap(List::stream).map(Isolated::submitter))
-                .doesNotContain(new Submitter.Member("node-6"));
+        assertThat(isolatedByEachNode().stream().flatMap(List::stream).map(Isolated::member))
+                .doesNotContain("node-6");
     }
 
     @Test

@@ -6,7 +6,7 @@ import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.DiskProblem;
 import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
-import io.quorate.api.rpc.ConsensusAnswers.IsolatedSubmitter;
+import io.quorate.api.rpc.ConsensusAnswers.IsolatedMember;
 import io.quorate.api.rpc.ConsensusAnswers.MemberFault;
 import io.quorate.api.rpc.ConsensusAnswers.Offender;
 import io.quorate.api.rpc.ConsensusAnswers.Quorums;
@@ -145,7 +145,7 @@ final class QuorumMethods {
                 flooding,
                 BlockStore.ifReadable(() -> Optional.of(spentBudgets(snapshot))).orElse(List.of()),
                 snapshot.isolated().stream()
-                        .map(one -> new IsolatedSubmitter(one.submitter().label(), one.modules()))
+                        .map(one -> new IsolatedMember(one.member(), one.modules()))
                         .toList(),
                 node.offenders().stream()
                         .map(one -> new Offender(one.member(), List.copyOf(one.exceeded()), List.copyOf(one.faults())))

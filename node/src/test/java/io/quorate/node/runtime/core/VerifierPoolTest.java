@@ -105,8 +105,8 @@ class VerifierPoolTest {
         }
 
         @Override
-        public Application.Share share(Transaction transaction) {
-            return has(transaction, 200) ? new Application.Share("mallory", false) : Application.Share.GUEST;
+        public Optional<Application.Share> share(Transaction transaction) {
+            return Optional.of(new Application.Share(has(transaction, 200) ? "mallory" : "acme", false));
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -65,9 +64,9 @@ final class Agenda {
         waiting.add(motion);
     }
 
-    /** Admits members without a node by one proposal, and then runs an action. */
-    void admit(List<MemberFile> files, Runnable then) {
-        admissions.addAll(plans.admitWithoutStake(files, then));
+    /** Begins steps that admit the senders of a workload. The run waits for them. */
+    void addAdmission(List<Step> admission) {
+        admissions.addAll(admission);
         advance(admissions);
     }
 

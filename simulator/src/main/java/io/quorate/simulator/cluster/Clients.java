@@ -133,7 +133,7 @@ final class Clients {
                 PublicKey owner = Members.key(operator.get().member().getOwner());
                 Operation register =
                         KeyPossession.registerInstance(instance(voter), voters.get(voter), owner, List.of(""));
-                submit(transaction(keys.operator(), register), randomNode());
+                submitSoon(transaction(keys.operator(), register), randomNode());
                 complete = false;
             }
         }
@@ -294,10 +294,18 @@ final class Clients {
                 Stream.of(operations).map(Operation::encode).toList());
     }
 
-    /** Submits a transaction to every node. */
+    /**
+     * Submits a transaction in an event of its own. A caller that reads a node's store needs this: a submission may make
+     * the node lose power, and its store would then go back while it is being read.
+     */
+    void submitSoon(Transaction transaction, SimulatedNode node) {
+        world.queue().after(0, () -> submit(transaction, node));
+    }
+
+    /** Submits a transaction to every node, {@linkplain #submitSoon soon}. */
     void submitToAll(Signer sender, Operation... operations) {
         Transaction transaction = transaction(sender, operations);
-        world.machines().forEach(node -> submit(transaction, node));
+        world.machines().forEach(node -> submitSoon(transaction, node));
     }
 
     /** Submits a correctly signed transaction to a node. */

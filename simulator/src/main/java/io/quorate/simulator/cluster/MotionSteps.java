@@ -104,14 +104,14 @@ record MotionSteps(World world, Owners owners, Trespassers trespassers) {
                 "the execution of " + actions.get(0).getKindCase(), chain -> owners.approve(chain.state(), proposal));
     }
 
-    /** One proposal admits members that run no node. Then an action runs. */
-    List<Step> admitWithoutStake(List<MemberFile> files, Runnable then) {
+    /** One proposal admits members that run no node. */
+    Step admitWithoutStake(List<MemberFile> files) {
         List<Action> actions = files.stream()
                 .map(file -> Action.newBuilder()
                         .setAdmit(GovernanceProto.Admit.newBuilder().setFile(file))
                         .build())
                 .toList();
-        return List.of(pass(actions), once(then));
+        return pass(actions);
     }
 
     /** validators.md, Change: the owner alone takes its validator out of the set, but its return needs a proposal. */
@@ -178,7 +178,8 @@ record MotionSteps(World world, Owners owners, Trespassers trespassers) {
         return new Members(chain.state()).sender(key.publicKey()) instanceof Sender.Revoked;
     }
 
-    private static Step once(Runnable action) {
+    /** A step that runs an action, and waits for nothing. */
+    static Step once(Runnable action) {
         return new Step("nothing", chain -> {
             action.run();
             return true;

@@ -145,7 +145,7 @@ final class Owners {
                     world.clients().transaction(world.keys().member(node).operator(), operation), now);
             sent.put(node, last);
         }
-        world.clients().submit(last.transaction(), world.clients().randomNode());
+        world.clients().submitSoon(last.transaction(), world.clients().randomNode());
     }
 
     private BlockTime expiry() {

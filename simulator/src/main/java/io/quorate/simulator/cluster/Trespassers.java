@@ -147,7 +147,7 @@ final class Trespassers {
 
     private void send(Signer key, Operation operation) {
         world.clients()
-                .submit(
+                .submitSoon(
                         world.clients().transaction(key, operation),
                         world.clients().randomNode());
     }

@@ -712,7 +712,6 @@
               <configuration>
                 <systemPropertyVariables>
                   <blocks>1000000</blocks>
-                  <corpus.seeds>300</corpus.seeds>
                   <decisions>100</decisions>
                   <explore.plays>3000</explore.plays>
                   <explore.states>20000</explore.states>
@@ -720,6 +719,7 @@
                   <kills>20</kills>
                   <kills.pause>50</kills.pause>
                   <lost.all>true</lost.all>
+                  <samples.large>true</samples.large>
                   <signer.kills>20</signer.kills>
                   <sweep.stride>1</sweep.stride>
                   <twins.all>true</twins.all>

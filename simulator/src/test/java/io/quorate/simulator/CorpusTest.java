@@ -19,10 +19,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class CorpusTest {
     private static final long VIEWS = 30;
-    private static final long SEEDS = 300;
+    private static final int SEEDS = 300;
 
-    /** The number of first seeds that are run. The profile {@code exhaustive} runs more. */
-    private static final long SAMPLE = Long.getLong("corpus.seeds", 20);
+    
 
     /** The number of views in the soak. Another number would make another scenario of the same seed. */
     private static final long SOAK_VIEWS = 100;
@@ -43,7 +42,7 @@ class CorpusTest {
 
     static LongStream otherSeeds() {
         List<Long> taken = aSeedForEachKindOfFault().toList();
-        return LongStream.range(0, SAMPLE).filter(seed -> !taken.contains(seed));
+        return LongStream.range(0, SampleSize.of(10, SEEDS)).filter(seed -> !taken.contains(seed));
     }
 
     static List<String> regressions() throws IOException {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Prints the fingerprints of the given seeds. {@link FingerprintTest} runs this program with other Java runtimes. */
 final class Fingerprints {
-    private static final long VIEWS = 20;
+    static final long VIEWS = 20;
 
     private Fingerprints() {}
 

@@ -22,7 +22,7 @@ class MixTest {
     @Test
     @Tag("full")
     void theSameSeedGivesTheSameEvents() {
-        for (long seed = 1; seed < 5; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(1, 4); seed++) {
             Scenario scenario = RandomMix.of(seed, 30);
             List<String> first = new ArrayList<>();
             List<String> second = new ArrayList<>();

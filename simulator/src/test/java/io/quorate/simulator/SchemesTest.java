@@ -31,22 +31,23 @@ class SchemesTest {
         return schemes().flatMap(scheme -> Stream.of(BehaviorKind.values()).map(kind -> Arguments.of(scheme, kind)));
     }
 
-    private static RunResult run(String scheme, BehaviorKind kind) {
-        return Simulation.run(new Scenario(
+    private static RunResult run(String scheme, BehaviorKind... kinds) { return Simulation.run(new Scenario(
                 77,
                 Collections.nCopies(4, 1L),
-                List.of(new ByzantineValidator(1, List.of(kind))),
+                List.of(new ByzantineValidator(1, List.of(kinds))),
                 new Conditions(Delays.parse("1..40ms"), 0.03, 0, 0),
                 List.of(),
                 new ChainSettings(250, 200, 3_000, scheme),
-                new ClientLoad(false, 20),
+                new ClientLoad(false, SampleSize.of(5, 20)),
                 10));
     }
 
-    @ParameterizedTest
-    @MethodSource("schemes")
-    @Tag("full")
-    void forensicsNamesTheTwinsOfAFork(String scheme) {
+    /** A fork is rare, and each run with real signatures is slow, so most builds search with one scheme only. */
+static Stream<String> schemesForForks() {
+return schemes().limit(SampleSize.of(1, SignatureSchemes.IDS.size()));
+}
+
+@ParameterizedTest @MethodSource("schemesForForks") @Tag("full") void forensicsNamesTheTwinsOfAFork(String scheme) {
         // Simulated signatures find a likely scenario faster. With other hashes it may not fork, so the rest follows.
         Stream<Scenario> likely = BeyondToleranceScenarios.forks()
                 .filter(scenario -> fork(scenario).isPresent());
@@ -75,9 +76,15 @@ class SchemesTest {
         assertThat(run(scheme, BehaviorKind.EQUIVOCATE).fingerprint()).isEqualTo(result.fingerprint());
     }
 
-    @ParameterizedTest
-    @MethodSource("schemesAndCharacters")
-    @Tag("full")
+    /** These behaviors make invalid signatures, which each scheme has to reject without an exception. */
+@ParameterizedTest @MethodSource("schemes") @Tag("full")
+void forgedSignaturesAreTolerated(String scheme) {
+RunResult result = run(scheme, BehaviorKind.FORGE_CERTIFICATES, BehaviorKind.FRAME, BehaviorKind.FORGE_EVIDENCE, BehaviorKind.BAD_TRANSACTION);
+assertThat(result.violation()).isEmpty();
+assertThat(result.peerFaults()).isPositive();
+}
+
+@ParameterizedTest @MethodSource("schemesAndCharacters") @Tag("exhaustive")
     void eachCharacterIsTolerated(String scheme, BehaviorKind kind) {
         assertThat(run(scheme, kind).violation()).isEmpty();
     }

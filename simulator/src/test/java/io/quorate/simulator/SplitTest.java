@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * its first such votes.
  */
 class SplitTest {
-    private static final int RUNS = 40;
+    private static final int RUNS = SampleSize.of(15, 40);
     private static final int BYZANTINE = 1;
 
     /** Ends a run once an honest node has evidence. */

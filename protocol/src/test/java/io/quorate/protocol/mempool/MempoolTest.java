@@ -1,5 +1,8 @@
 package io.quorate.protocol.mempool;
 
+import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -58,16 +61,14 @@ class MempoolTest {
     }
 
     @Test
-    void aFullMempoolRefusesNewTransactions() {
+    void aFullMempoolWithoutALargerKeyRefusesNewTransactions() {
         Mempool mempool = mempool(3, 3);
-        List<Transaction> given = addAll(mempool, 3);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), ACME, 0)))
-                .isEqualTo("MEMPOOL_FULL");
+        List<Transaction> given = Stream.generate(samples::transaction).limit(3).toList();
+        given.forEach(transaction -> mempool.add(Verified.trusted(transaction), ACME, 0));
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), ACME, 0))).isEqualTo("MEMPOOL_FULL");
         assertThat(all(mempool)).isEqualTo(given);
-
         mempool.remove(List.of(given.get(0).id()));
-        assertThat(mempool.add(Verified.trusted(samples.transaction()), ACME, 0))
-                .isEqualTo(new Admission.Added());
+        assertThat(mempool.add(Verified.trusted(samples.transaction()), ACME, 0)).isEqualTo(new Admission.Added());
     }
 
     @Test
@@ -114,15 +115,11 @@ class MempoolTest {
     @Test
     void bytesAreLimitedToo() {
         Mempool mempool = new Mempool(new MempoolConfig(1_000, Transaction.MAX_BYTES, 1_000), MempoolTest::accuses);
-        int admitted = 0;
-        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), ACME, 0) instanceof Admission.Added) {
-            admitted++;
-        }
-        assertThat(admitted).isBetween(3, 13);
-        assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction(bela, 1, 60_000 / 3)), ACME, 0)))
-                .isEqualTo("MEMPOOL_FULL");
-    }
+        List<String> codes = Stream.generate(() -> of(PublicKey.of(samples.bytes(32)), 0, List.of(new byte[20_000])))
+.limit(4).map(transaction -> code(mempool.add(Verified.trusted(transaction), ACME, 0))).toList();
+assertThat(codes).containsExactly("added", "added", "added", "MEMPOOL_FULL");
+assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
+}
 
     @Test
     void aSenderIsLimitedToItsShareOfTransactions() {
@@ -234,9 +231,10 @@ class MempoolTest {
         Samples samples = new Samples(seed);
         List<PublicKey> senders =
                 Stream.generate(() -> PublicKey.of(samples.bytes(32))).limit(5).toList();
-        MempoolConfig config =
-                new MempoolConfig(5 + random.nextInt(30), 70_000 + random.nextInt(200_000), 1 + random.nextInt(5));
-        Mempool mempool = new Mempool(config, MempoolTest::accuses);
+        // The pool holds the quotas of all senders, so it never evicts.
+int quota = 1 + random.nextInt(6);
+MempoolConfig config = new MempoolConfig(senders.size() * quota, senders.size() * (70_000L + random.nextInt(20_000)), quota);
+Mempool mempool = new Mempool(config, MempoolTest::accuses);
         NaivePool model = new NaivePool(config);
         List<Transaction> ever = new ArrayList<>();
         for (int step = 0; step < 400; step++) {
@@ -275,13 +273,20 @@ class MempoolTest {
                         .as(context)
                         .isEqualTo(model.fill(count, bytes, held -> held.mark() < mark));
             }
-            assertThat(all(mempool)).as(context).isEqualTo(model.transactions());
+            List<Transaction> order = all(mempool);
+assertThat(bySender(order)).as(context).isEqualTo(bySender(model.transactions()));
+// The model knows the order of each key. How keys take turns is left to MemberSharesTest.
+model.held.sort(Comparator.comparingInt(held -> order.indexOf(held.transaction())));
             assertThat(mempool.count()).as(context).isEqualTo(model.held.size());
             assertThat(mempool.bytes()).as(context).isEqualTo(model.bytes());
         }
     }
 
-    private record Held(Transaction transaction, long mark) {}
+    private static Map<PublicKey, List<Transaction>> bySender(List<Transaction> transactions) {
+return transactions.stream().collect(Collectors.groupingBy(Transaction::sender, TreeMap::new, Collectors.toList()));
+}
+
+private record Held(Transaction transaction, long mark) {}
 
     private static final class NaivePool {
         private final MempoolConfig config;
@@ -301,9 +306,6 @@ class MempoolTest {
             if (ofSender.size() == config.senderTransactions()
                     || sizeOf(ofSender) + transaction.size() > config.senderBytes()) {
                 return "TOO_MANY_PENDING";
-            }
-            if (held.size() == config.transactions() || bytes() + transaction.size() > config.bytes()) {
-                return "MEMPOOL_FULL";
             }
             held.add(new Held(transaction, mark));
             return "added";

@@ -1,5 +1,7 @@
 package io.quorate.simulator.cluster;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import io.quorate.simulator.SampleSize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
@@ -95,7 +97,11 @@ class EpochChangeTest {
         return new Cluster(scenario, ledger -> new ChosenSets(ledger, keys, members));
     }
 
-    private static boolean isMember(int node, long epoch) {
+    static LongStream seeds() {
+return LongStream.rangeClosed(1, SampleSize.of(1, 3));
+}
+
+private static boolean isMember(int node, long epoch) {
         return SEVEN_THREE_SEVEN_FOUR.floorEntry(epoch).getValue().contains(node);
     }
 
@@ -106,7 +112,7 @@ class EpochChangeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void sevenValidatorsBecomeThreeAndSevenAndFourWithoutStopping(long seed) {
         Cluster cluster = cluster(seed, 0, SEVEN_THREE_SEVEN_FOUR).startAll();
 
@@ -185,7 +191,7 @@ class EpochChangeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void setsChangeDespiteMessageLossAndCrashes(long seed) {
         Cluster cluster = cluster(seed, 0.05, SEVEN_THREE_SEVEN_FOUR).startAll();
         SeededRandom random = SeededRandom.of(seed, "crashes");

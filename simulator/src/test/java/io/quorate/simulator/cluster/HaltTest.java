@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.SampleSize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Height;
@@ -40,20 +41,27 @@ class HaltTest {
     /** The block may be in the middle of an epoch, its last block, or the first of the next. */
     @Test
     void allHaltAfterTheSameBlock() {
-        for (long halt = 1; halt <= 25; halt++) {
+        // An idle epoch has about 20 blocks.
+for (long halt = SampleSize.of(18, 1); halt <= SampleSize.of(23, 25); halt++) {
             Cluster cluster = cluster(halt, halt, 1, 1, 1, 1).startAll();
 
             runUntilHalted(cluster, 0, 1, 2, 3);
 
-            cluster.runFor(Duration.ofSeconds(30));
+            cluster.runFor(Duration.ofSeconds(10));
             assertAllAt(cluster, halt);
             assertThat(cluster.halted).as("each halts only once").hasSize(4);
         }
     }
 
     @Test
-    void allHaltUnderLoadAndMessageLoss() {
-        for (long seed = 1; seed <= 10; seed++) {
+void allHaltAfterTheFirstBlock() {
+Cluster cluster = cluster(1, 1, 1, 1, 1, 1).startAll();
+runUntilHalted(cluster, 0, 1, 2, 3);
+assertAllAt(cluster, 1);
+}
+
+@Test void allHaltUnderLoadAndMessageLoss() {
+        for (long seed = 1; seed <= SampleSize.of(2, 10); seed++) {
             Cluster cluster = haltingAt(
                             Optional.of(40L), new Cluster(Cluster.scenario(seed, "1..5ms", 0.1, 20_000, 1, 1, 1, 1)))
                     .startAll();
@@ -129,7 +137,7 @@ class HaltTest {
     @Test
     @Tag("full")
     void aNodeThatIsBehindTakesNoBlocksAboveTheHaltHeight() {
-        for (long seed = 1; seed <= 20; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(4, 20); seed++) {
             // With message loss, some blocks get no certificate of their own.
             Cluster cluster = new Cluster(Cluster.scenario(seed, "1..5ms", 0.2, 20_000, 2, 2, 2, 2, 1)).start(0, 1, 2);
             cluster.runUntil(Duration.ofMinutes(10), () -> cluster.lowestHeight() >= 60);

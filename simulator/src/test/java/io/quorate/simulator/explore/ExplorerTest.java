@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * instance, and {@code -Dexplore.audited=1} tries a second input sequence for every replica state that has one.
  */
 class ExplorerTest {
-    private static final long PLAYS = Long.getLong("explore.plays", 1_000);
-    private static final long STATES = Long.getLong("explore.states", 7_000);
+    private static final long PLAYS = Long.getLong("explore.plays", 300);
+    private static final long STATES = Long.getLong("explore.states", 2_000);
     private static final int AUDITED = Integer.getInteger("explore.audited", 8);
     private static final String ONLY = System.getProperty("explore.only", "");
 

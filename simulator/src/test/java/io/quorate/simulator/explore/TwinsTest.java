@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class TwinsTest {
     private static final boolean ALL = Boolean.getBoolean("twins.all");
-    private static final int SAMPLE = Integer.getInteger("twins.sample", 400);
+    private static final int SAMPLE = Integer.getInteger("twins.sample", 150);
 
     /** The duplicated validator, and four bits for the partition of each of four views. */
     private static final int PLACEMENTS = 4 << 16;

@@ -1,5 +1,6 @@
 package io.quorate.simulator.planted;
 
+import java.util.LinkedHashSet;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -107,7 +108,10 @@ class PlantedBugsTest {
             PlantedBug.REPORTED_VOTES_IGNORED,
             PlantedBug.REPORTED_VOTES_NOT_JOURNALED);
 
-    private record Catch(Invariant by, int scenario) {}
+    /** The scenarios that have passed without a bug. Many bugs share one, and it needs only one such run. */
+private static final Set<Scenario> SOUND = new LinkedHashSet<>();
+
+private record Catch(Invariant by, int scenario) {}
 
     static Stream<PlantedBug> bugsWithStoredScenarios() {
         return Stream.of(PlantedBug.values()).filter(bug -> !DESIGNED.contains(bug));
@@ -312,9 +316,10 @@ class PlantedBugsTest {
             planted.close();
         }
         System.out.println("seed " + revealing.seed() + " reveals " + bug);
-        assertThat(Simulation.run(revealing).violation())
-                .as("seed %s without the bug", revealing.seed())
-                .isEmpty();
+        if (!SOUND.contains(revealing)) {
+assertThat(Simulation.run(revealing).violation()).as("seed %s without the bug", revealing.seed()).isEmpty();
+SOUND.add(revealing);
+}
     }
 
     /** Ends a run after many messages, since a bug may keep it from ending. */

@@ -1,5 +1,6 @@
 package io.quorate.simulator.report;
 
+import io.quorate.simulator.SampleSize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Sha256;
@@ -34,12 +35,15 @@ import org.junit.jupiter.api.Test;
 class NarratorTest {
     private static final long ROUNDS = 80;
 
+/** A run lasts until evidence is on chain, which takes seconds. On a LAN that would be a thousand rounds. */
+private static final Conditions NETWORK = Conditions.healthy(Delays.parse("15..25ms"));
+
     private static Scenario scenario() {
         return new Scenario(
                 5,
                 Collections.nCopies(5, 1L),
                 List.of(new ByzantineValidator(1, List.of(BehaviorKind.DOUBLE_NOTARIZE))),
-                new Conditions(Delays.LAN, 0, 0, 0),
+                NETWORK,
                 List.of(),
                 new ChainSettings(250, 200, 3_000),
                 ClientLoad.DEMO,
@@ -94,7 +98,7 @@ class NarratorTest {
 
     @Test
     void allVotesToSkipARoundAreCounted() {
-        List<RoundSummary> skipped = LongStream.range(0, 8)
+        List<RoundSummary> skipped = LongStream.range(0, SampleSize.of(2, 8))
                 .boxed()
                 .flatMap(seed -> summaries(seed).stream())
                 .filter(roundSummary -> roundSummary.result() instanceof RoundSummary.Result.Skipped)
@@ -116,7 +120,7 @@ class NarratorTest {
                 List.of(
                         new ByzantineValidator(1, List.of(BehaviorKind.EQUIVOCATE)),
                         new ByzantineValidator(5, List.of(BehaviorKind.EQUIVOCATE))),
-                new Conditions(Delays.LAN, 0, 0, 0),
+                NETWORK,
                 List.of(),
                 new ChainSettings(250, 200, 3_000),
                 ClientLoad.DEMO,
@@ -135,7 +139,7 @@ class NarratorTest {
                 5,
                 Collections.nCopies(4, 1L),
                 List.of(new ByzantineValidator(1, List.of(BehaviorKind.OVER_LIMIT))),
-                new Conditions(Delays.LAN, 0, 0, 0),
+                NETWORK,
                 List.of(),
                 new ChainSettings(250, 200, 3_000),
                 ClientLoad.DEMO,

@@ -1,5 +1,6 @@
 package io.quorate.simulator.scenario;
 
+import io.quorate.simulator.SampleSize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -69,7 +70,7 @@ class SimulateOptionsTest {
         List<Long> finals = new ArrayList<>();
         List<Long> healed = new ArrayList<>();
         RunResult runResult =
-                Simulation.run(options(4, 0, List.of(), 0, "1s..3s:0,1/2,3").scenario(), new RunObserver() {
+                Simulation.run(options(4, 0, List.of(), 0, "200ms..3s:0,1/2,3").scenario(), new RunObserver() {
                     @Override
                     public void finalized(long now, int machine, Round round, Block block) {
                         finals.add(now);
@@ -83,8 +84,8 @@ class SimulateOptionsTest {
         assertThat(runResult.violation()).isEmpty();
         assertThat(healed).singleElement().satisfies(at -> assertThat(at).isBetween(3_000_000L, 3_100_000L));
         assertThat(finals)
-                .anyMatch(at -> at > 900_000 && at < 1_000_000)
-                .noneMatch(at -> at > 1_010_000 && at < 3_000_000);
+                .anyMatch(at -> at > 150_000 && at < 200_000)
+                .noneMatch(at -> at > 210_000 && at < 3_000_000);
     }
 
     @Test
@@ -101,9 +102,9 @@ class SimulateOptionsTest {
 
     @Test
     void everyRequestedCrashHappens() {
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(1, 3); seed++) {
             RunResult runResult = Simulation.run(new SimulateOptions(
-                            4, 0, seed, 5, List.of(), List.of(), Delays.parse("5..40ms"), 0, 0, Optional.empty(), 6)
+                            4, 0, seed, 5, List.of(), List.of(), Delays.parse("20..80ms"), 0, 0, Optional.empty(), 6)
                     .scenario());
             assertThat(runResult.violation()).as("seed %s", seed).isEmpty();
             assertThat(runResult.crashes()).as("seed %s", seed).isEqualTo(6);

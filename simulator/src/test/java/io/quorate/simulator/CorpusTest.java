@@ -21,8 +21,6 @@ class CorpusTest {
     private static final long VIEWS = 30;
     private static final int SEEDS = 300;
 
-    
-
     /** The number of views in the soak. Another number would make another scenario of the same seed. */
     private static final long SOAK_VIEWS = 100;
 

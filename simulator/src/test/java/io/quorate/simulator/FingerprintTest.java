@@ -1,11 +1,10 @@
 package io.quorate.simulator;
 
-import io.quorate.simulator.scenario.Scenario;
-import io.quorate.simulator.fleet.RandomMix;
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.simulator.fleet.RandomMix;
+import io.quorate.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,11 +23,15 @@ import org.junit.jupiter.api.Test;
 /** A seed gives the same run on every Java runtime. It depends neither on hash order nor on compiler arithmetic. */
 class FingerprintTest {
     /** Small scenarios that have most kinds of events: each has a Byzantine validator, motions and all clients. */
-private static final List<Long> SEEDS = LongStream.range(0, 10_000)
-.mapToObj(seed -> RandomMix.of(seed, Fingerprints.VIEWS))
-.filter(scenario -> scenario.nodes() == 4 && !scenario.faulty().isEmpty() && !scenario.motions().isEmpty() && scenario.clientLoad().allOperations())
-.limit(SampleSize.of(1, 4)).map(Scenario::seed).toList();
-
+    private static final List<Long> SEEDS = LongStream.range(0, 10_000)
+            .mapToObj(seed -> RandomMix.of(seed, Fingerprints.VIEWS))
+            .filter(scenario -> scenario.nodes() == 4
+                    && !scenario.faulty().isEmpty()
+                    && !scenario.motions().isEmpty()
+                    && scenario.clientLoad().allOperations())
+            .limit(SampleSize.of(1, 4))
+            .map(Scenario::seed)
+            .toList();
 
     private static final String OTHER_JAVA = "QUORATE_OTHER_JAVA_HOME";
     private static final List<String> EXPECTED = Fingerprints.of(SEEDS);

@@ -31,7 +31,8 @@ class SchemesTest {
         return schemes().flatMap(scheme -> Stream.of(BehaviorKind.values()).map(kind -> Arguments.of(scheme, kind)));
     }
 
-    private static RunResult run(String scheme, BehaviorKind... kinds) { return Simulation.run(new Scenario(
+    private static RunResult run(String scheme, BehaviorKind... kinds) {
+        return Simulation.run(new Scenario(
                 77,
                 Collections.nCopies(4, 1L),
                 List.of(new ByzantineValidator(1, List.of(kinds))),
@@ -43,11 +44,14 @@ class SchemesTest {
     }
 
     /** A fork is rare, and each run with real signatures is slow, so most builds search with one scheme only. */
-static Stream<String> schemesForForks() {
-return schemes().limit(SampleSize.of(1, SignatureSchemes.IDS.size()));
-}
+    static Stream<String> schemesForForks() {
+        return schemes().limit(SampleSize.of(1, SignatureSchemes.IDS.size()));
+    }
 
-@ParameterizedTest @MethodSource("schemesForForks") @Tag("full") void forensicsNamesTheTwinsOfAFork(String scheme) {
+    @ParameterizedTest
+    @MethodSource("schemesForForks")
+    @Tag("full")
+    void forensicsNamesTheTwinsOfAFork(String scheme) {
         // Simulated signatures find a likely scenario faster. With other hashes it may not fork, so the rest follows.
         Stream<Scenario> likely = BeyondToleranceScenarios.forks()
                 .filter(scenario -> fork(scenario).isPresent());
@@ -77,14 +81,23 @@ return schemes().limit(SampleSize.of(1, SignatureSchemes.IDS.size()));
     }
 
     /** These behaviors make invalid signatures, which each scheme has to reject without an exception. */
-@ParameterizedTest @MethodSource("schemes") @Tag("full")
-void forgedSignaturesAreTolerated(String scheme) {
-RunResult result = run(scheme, BehaviorKind.FORGE_CERTIFICATES, BehaviorKind.FRAME, BehaviorKind.FORGE_EVIDENCE, BehaviorKind.BAD_TRANSACTION);
-assertThat(result.violation()).isEmpty();
-assertThat(result.peerFaults()).isPositive();
-}
+    @ParameterizedTest
+    @MethodSource("schemes")
+    @Tag("full")
+    void forgedSignaturesAreTolerated(String scheme) {
+        RunResult result = run(
+                scheme,
+                BehaviorKind.FORGE_CERTIFICATES,
+                BehaviorKind.FRAME,
+                BehaviorKind.FORGE_EVIDENCE,
+                BehaviorKind.BAD_TRANSACTION);
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.peerFaults()).isPositive();
+    }
 
-@ParameterizedTest @MethodSource("schemesAndCharacters") @Tag("exhaustive")
+    @ParameterizedTest
+    @MethodSource("schemesAndCharacters")
+    @Tag("exhaustive")
     void eachCharacterIsTolerated(String scheme, BehaviorKind kind) {
         assertThat(run(scheme, kind).violation()).isEmpty();
     }

@@ -148,7 +148,8 @@ class SimulateCommandTest {
     @Test
     void theClusterSurvivesCrashes() throws IOException {
         Path trace = directory.resolve("crashes.trace");
-        CommandResult commandResult = run("simulate", "--nodes", "4", "--crashes", "6", "--delay", "20..80ms", "--trace", trace.toString());
+        CommandResult commandResult =
+                run("simulate", "--nodes", "4", "--crashes", "6", "--delay", "20..80ms", "--trace", trace.toString());
         assertThat(commandResult.status()).as(commandResult.out()).isZero();
         assertThat(commandResult
                         .out()

@@ -1,8 +1,5 @@
 package io.quorate.protocol.mempool;
 
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,9 +14,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -65,10 +65,12 @@ class MempoolTest {
         Mempool mempool = mempool(3, 3);
         List<Transaction> given = Stream.generate(samples::transaction).limit(3).toList();
         given.forEach(transaction -> mempool.add(Verified.trusted(transaction), ACME, 0));
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), ACME, 0))).isEqualTo("MEMPOOL_FULL");
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), ACME, 0)))
+                .isEqualTo("MEMPOOL_FULL");
         assertThat(all(mempool)).isEqualTo(given);
         mempool.remove(List.of(given.get(0).id()));
-        assertThat(mempool.add(Verified.trusted(samples.transaction()), ACME, 0)).isEqualTo(new Admission.Added());
+        assertThat(mempool.add(Verified.trusted(samples.transaction()), ACME, 0))
+                .isEqualTo(new Admission.Added());
     }
 
     @Test
@@ -116,10 +118,12 @@ class MempoolTest {
     void bytesAreLimitedToo() {
         Mempool mempool = new Mempool(new MempoolConfig(1_000, Transaction.MAX_BYTES, 1_000), MempoolTest::accuses);
         List<String> codes = Stream.generate(() -> of(PublicKey.of(samples.bytes(32)), 0, List.of(new byte[20_000])))
-.limit(4).map(transaction -> code(mempool.add(Verified.trusted(transaction), ACME, 0))).toList();
-assertThat(codes).containsExactly("added", "added", "added", "MEMPOOL_FULL");
-assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
-}
+                .limit(4)
+                .map(transaction -> code(mempool.add(Verified.trusted(transaction), ACME, 0)))
+                .toList();
+        assertThat(codes).containsExactly("added", "added", "added", "MEMPOOL_FULL");
+        assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
+    }
 
     @Test
     void aSenderIsLimitedToItsShareOfTransactions() {
@@ -232,9 +236,10 @@ assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
         List<PublicKey> senders =
                 Stream.generate(() -> PublicKey.of(samples.bytes(32))).limit(5).toList();
         // The pool holds the quotas of all senders, so it never evicts.
-int quota = 1 + random.nextInt(6);
-MempoolConfig config = new MempoolConfig(senders.size() * quota, senders.size() * (70_000L + random.nextInt(20_000)), quota);
-Mempool mempool = new Mempool(config, MempoolTest::accuses);
+        int quota = 1 + random.nextInt(6);
+        MempoolConfig config =
+                new MempoolConfig(senders.size() * quota, senders.size() * (70_000L + random.nextInt(20_000)), quota);
+        Mempool mempool = new Mempool(config, MempoolTest::accuses);
         NaivePool model = new NaivePool(config);
         List<Transaction> ever = new ArrayList<>();
         for (int step = 0; step < 400; step++) {
@@ -274,19 +279,20 @@ Mempool mempool = new Mempool(config, MempoolTest::accuses);
                         .isEqualTo(model.fill(count, bytes, held -> held.mark() < mark));
             }
             List<Transaction> order = all(mempool);
-assertThat(bySender(order)).as(context).isEqualTo(bySender(model.transactions()));
-// The model knows the order of each key. How keys take turns is left to MemberSharesTest.
-model.held.sort(Comparator.comparingInt(held -> order.indexOf(held.transaction())));
+            assertThat(bySender(order)).as(context).isEqualTo(bySender(model.transactions()));
+            // The model knows the order of each key. How keys take turns is left to MemberSharesTest.
+            model.held.sort(Comparator.comparingInt(held -> order.indexOf(held.transaction())));
             assertThat(mempool.count()).as(context).isEqualTo(model.held.size());
             assertThat(mempool.bytes()).as(context).isEqualTo(model.bytes());
         }
     }
 
     private static Map<PublicKey, List<Transaction>> bySender(List<Transaction> transactions) {
-return transactions.stream().collect(Collectors.groupingBy(Transaction::sender, TreeMap::new, Collectors.toList()));
-}
+        return transactions.stream()
+                .collect(Collectors.groupingBy(Transaction::sender, TreeMap::new, Collectors.toList()));
+    }
 
-private record Held(Transaction transaction, long mark) {}
+    private record Held(Transaction transaction, long mark) {}
 
     private static final class NaivePool {
         private final MempoolConfig config;

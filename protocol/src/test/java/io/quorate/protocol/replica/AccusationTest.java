@@ -637,7 +637,10 @@ class AccusationTest {
         solo.start();
         for (int salt = 0; salt < 5; salt++) {
             // Each is of another member, so none is evicted for the evidence.
-Transaction spam = chain.transaction(TestChain.signer(100 + salt), salt, new byte[1]); solo.step(new Input.Submitted(List.of(Verified.trusted(spam)))); } Evidence evidence = conflict(chain.leader(1));
+            Transaction spam = chain.transaction(TestChain.signer(100 + salt), salt, new byte[1]);
+            solo.step(new Input.Submitted(List.of(Verified.trusted(spam))));
+        }
+        Evidence evidence = conflict(chain.leader(1));
         solo.from(chain.leader(1), new Message.EvidenceMessage(evidence));
         for (int i = 0; i < 60; i++) {
             solo.fire(Timer.Tick.class);

@@ -1,7 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import io.quorate.simulator.SampleSize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
@@ -16,6 +14,7 @@ import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VotingPower;
+import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.SeededRandom;
@@ -30,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The chain continues while its validator set changes: consensus.md, Epochs, and validators.md, Change. */
 class EpochChangeTest {
@@ -98,10 +97,10 @@ class EpochChangeTest {
     }
 
     static LongStream seeds() {
-return LongStream.rangeClosed(1, SampleSize.of(1, 3));
-}
+        return LongStream.rangeClosed(1, SampleSize.of(1, 3));
+    }
 
-private static boolean isMember(int node, long epoch) {
+    private static boolean isMember(int node, long epoch) {
         return SEVEN_THREE_SEVEN_FOUR.floorEntry(epoch).getValue().contains(node);
     }
 

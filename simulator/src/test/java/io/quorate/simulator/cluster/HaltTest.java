@@ -1,11 +1,11 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.SampleSize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.simulator.SampleSize;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -42,7 +42,7 @@ class HaltTest {
     @Test
     void allHaltAfterTheSameBlock() {
         // An idle epoch has about 20 blocks.
-for (long halt = SampleSize.of(18, 1); halt <= SampleSize.of(23, 25); halt++) {
+        for (long halt = SampleSize.of(18, 1); halt <= SampleSize.of(23, 25); halt++) {
             Cluster cluster = cluster(halt, halt, 1, 1, 1, 1).startAll();
 
             runUntilHalted(cluster, 0, 1, 2, 3);
@@ -54,13 +54,14 @@ for (long halt = SampleSize.of(18, 1); halt <= SampleSize.of(23, 25); halt++) {
     }
 
     @Test
-void allHaltAfterTheFirstBlock() {
-Cluster cluster = cluster(1, 1, 1, 1, 1, 1).startAll();
-runUntilHalted(cluster, 0, 1, 2, 3);
-assertAllAt(cluster, 1);
-}
+    void allHaltAfterTheFirstBlock() {
+        Cluster cluster = cluster(1, 1, 1, 1, 1, 1).startAll();
+        runUntilHalted(cluster, 0, 1, 2, 3);
+        assertAllAt(cluster, 1);
+    }
 
-@Test void allHaltUnderLoadAndMessageLoss() {
+    @Test
+    void allHaltUnderLoadAndMessageLoss() {
         for (long seed = 1; seed <= SampleSize.of(2, 10); seed++) {
             Cluster cluster = haltingAt(
                             Optional.of(40L), new Cluster(Cluster.scenario(seed, "1..5ms", 0.1, 20_000, 1, 1, 1, 1)))

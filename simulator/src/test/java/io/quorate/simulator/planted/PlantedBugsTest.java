@@ -1,6 +1,5 @@
 package io.quorate.simulator.planted;
 
-import java.util.LinkedHashSet;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +21,7 @@ import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -109,9 +109,9 @@ class PlantedBugsTest {
             PlantedBug.REPORTED_VOTES_NOT_JOURNALED);
 
     /** The scenarios that have passed without a bug. Many bugs share one, and it needs only one such run. */
-private static final Set<Scenario> SOUND = new LinkedHashSet<>();
+    private static final Set<Scenario> SOUND = new LinkedHashSet<>();
 
-private record Catch(Invariant by, int scenario) {}
+    private record Catch(Invariant by, int scenario) {}
 
     static Stream<PlantedBug> bugsWithStoredScenarios() {
         return Stream.of(PlantedBug.values()).filter(bug -> !DESIGNED.contains(bug));
@@ -317,9 +317,11 @@ private record Catch(Invariant by, int scenario) {}
         }
         System.out.println("seed " + revealing.seed() + " reveals " + bug);
         if (!SOUND.contains(revealing)) {
-assertThat(Simulation.run(revealing).violation()).as("seed %s without the bug", revealing.seed()).isEmpty();
-SOUND.add(revealing);
-}
+            assertThat(Simulation.run(revealing).violation())
+                    .as("seed %s without the bug", revealing.seed())
+                    .isEmpty();
+            SOUND.add(revealing);
+        }
     }
 
     /** Ends a run after many messages, since a bug may keep it from ending. */

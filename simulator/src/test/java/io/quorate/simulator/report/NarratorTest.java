@@ -1,6 +1,5 @@
 package io.quorate.simulator.report;
 
-import io.quorate.simulator.SampleSize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Sha256;
@@ -13,6 +12,7 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.NodeRoles;
 import io.quorate.simulator.cluster.RunResult;
@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 class NarratorTest {
     private static final long ROUNDS = 80;
 
-/** A run lasts until evidence is on chain, which takes seconds. On a LAN that would be a thousand rounds. */
-private static final Conditions NETWORK = Conditions.healthy(Delays.parse("15..25ms"));
+    /** A run lasts until evidence is on chain, which takes seconds. On a LAN that would be a thousand rounds. */
+    private static final Conditions NETWORK = Conditions.healthy(Delays.parse("15..25ms"));
 
     private static Scenario scenario() {
         return new Scenario(

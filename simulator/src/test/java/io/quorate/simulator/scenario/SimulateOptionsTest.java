@@ -1,11 +1,11 @@
 package io.quorate.simulator.scenario;
 
-import io.quorate.simulator.SampleSize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Round;
+import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
@@ -83,9 +83,7 @@ class SimulateOptionsTest {
                 });
         assertThat(runResult.violation()).isEmpty();
         assertThat(healed).singleElement().satisfies(at -> assertThat(at).isBetween(3_000_000L, 3_100_000L));
-        assertThat(finals)
-                .anyMatch(at -> at > 150_000 && at < 200_000)
-                .noneMatch(at -> at > 210_000 && at < 3_000_000);
+        assertThat(finals).anyMatch(at -> at > 150_000 && at < 200_000).noneMatch(at -> at > 210_000 && at < 3_000_000);
     }
 
     @Test

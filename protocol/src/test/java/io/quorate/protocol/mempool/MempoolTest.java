@@ -85,7 +85,7 @@ class MempoolTest {
             assertThat(mempool.add(Verified.trusted(given.get(i)), ACME, 0)).isEqualTo(new Admission.Added());
         }
         Transaction more = accusation(accuser, 1_000);
-        assertThat(code(mempool.add(Verified.trusted(more), ACME, 0))).isEqualTo("SENDER_SHARE");
+        assertThat(code(mempool.add(Verified.trusted(more), ACME, 0))).isEqualTo("TOO_MANY_PENDING");
 
         while (mempool.count() < Mempool.MAX_EVIDENCE) {
             assertThat(mempool.add(
@@ -132,7 +132,7 @@ class MempoolTest {
         mempool.add(Verified.trusted(first), ACME, 0);
         mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), ACME, 0);
         assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), ACME, 0)))
-                .isEqualTo("SENDER_SHARE");
+                .isEqualTo("TOO_MANY_PENDING");
         assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 1)), ACME, 0))
                 .isEqualTo(new Admission.Added());
 
@@ -154,7 +154,7 @@ class MempoolTest {
         }
         assertThat(mempool.count()).isLessThan(25);
         assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 20_000)), ACME, 0)))
-                .isEqualTo("SENDER_SHARE");
+                .isEqualTo("TOO_MANY_PENDING");
         assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 20_000)), ACME, 0))
                 .isEqualTo(new Admission.Added());
     }

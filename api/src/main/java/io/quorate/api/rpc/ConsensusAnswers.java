@@ -182,6 +182,9 @@ public final class ConsensusAnswers {
 
             @Doc("why the node is not healthy") Optional<String> reason,
 
+            @Doc("what to do about that reason; present if the node is left behind")
+            Optional<String> remedy,
+
             @Doc("following the chain, not catching up, and signing if it is a validator")
             boolean ready,
 
@@ -196,8 +199,10 @@ public final class ConsensusAnswers {
             @Values(
                     oneOf = {
                         "NO_VALIDATOR",
-                        "ASKING",
-                        "LISTENING",
+                        "AWAITING_QUORUM",
+                        "AWAITING_BLOCKS",
+                        "AWAITING_REMAINING_ANSWERS",
+                        "DOPPELGANGER_CHECK",
                         "SIGNING",
                         "SILENCED",
                         "WRONG_KEY",

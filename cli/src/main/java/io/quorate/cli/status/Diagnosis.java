@@ -9,7 +9,6 @@ import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
 import io.quorate.node.health.IsolationText;
-import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
 import io.quorate.protocol.types.PeerId;
@@ -86,13 +85,9 @@ record Diagnosis(Health health, Validators set) {
         return health.progress().equals(progress.name());
     }
 
-    private String[] reasonAndAdvice() {
-        return health.reason().orElse("").split(NodeHealth.ADVICE, 2);
-    }
-
     private boolean isLeftBehind() {
-        // A signing fault replaces the reason.
-        return is(Progress.LEFT_BEHIND) && reasonAndAdvice().length == 2;
+        // The node omits the remedy if a fault of its signing comes first.
+        return is(Progress.LEFT_BEHIND) && health.remedy().isPresent();
     }
 
     /** Whether the node finalizes and reports no fault of its own, such as a damaged database. */
@@ -123,7 +118,7 @@ record Diagnosis(Health health, Validators set) {
             return "install the upgrade, and start this node again: it then goes on from its last block";
         }
         if (isLeftBehind()) {
-            return reasonAndAdvice()[1];
+            return health.remedy().orElseThrow();
         }
         if (signing() == NodeSigning.STOPPED) {
             return "run quorate diagnose against a running node (--rpc)";
@@ -285,7 +280,7 @@ record Diagnosis(Health health, Validators set) {
             // All else that the node knows is about an old validator set.
             return List.of(
                     "This node cannot catch up by block sync, so the state of the chain is unknown.",
-                    "reason      " + reasonAndAdvice()[0]);
+                    "reason      " + health.reason().orElse(""));
         }
         if (isCatchingUp()) {
             // Here too: the validators may have other keys by now.

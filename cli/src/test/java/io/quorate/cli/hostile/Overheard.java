@@ -1,9 +1,9 @@
 package io.quorate.cli.hostile;
 
-import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.Vote;
 import java.util.ArrayList;
 import java.util.List;

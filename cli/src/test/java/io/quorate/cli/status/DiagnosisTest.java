@@ -235,7 +235,7 @@ class DiagnosisTest {
         health.put("healthy", false).put("finalizing", false);
         assertThat(diagnosis().advice()).contains("just started and is not signing yet");
 
-        health.put("signing", "LISTENING");
+        health.put("signing", "DOPPELGANGER_CHECK");
         assertThat(diagnosis().advice()).startsWith("retry in a minute");
     }
 
@@ -298,7 +298,8 @@ class DiagnosisTest {
     void aNodeThatIsLeftBehindDoesNotBlameTheValidatorsOfItsOldSet() {
         health.put("healthy", false).put("finalizing", false).put("finalizedHeight", 0);
         health.put("progress", "LEFT_BEHIND");
-        health.put("reason", "this node is left behind at height 0; to do: start it with --sync snapshot");
+        health.put("reason", "this node is left behind at height 0");
+        health.put("remedy", "start it with --sync snapshot");
         lose("bob", 100);
 
         assertThat(diagnosis().lines())

@@ -8,7 +8,7 @@ import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.p2p.connection.Frame;
 import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.connection.Priority;
-import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.types.MessageKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;

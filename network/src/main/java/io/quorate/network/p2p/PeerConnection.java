@@ -28,7 +28,7 @@ import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.PrintableText;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
-import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetSocketAddress;

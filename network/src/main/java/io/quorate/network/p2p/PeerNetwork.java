@@ -13,11 +13,11 @@ import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Origin;
-import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.gossip.Reputation.Sanction;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
@@ -129,7 +129,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         peerTable
                 .find(peer)
                 .filter(connection -> connection.decision().sends(message))
-                .ifPresent(connection -> connection.send(MessageKind.of(message), encoded(message), batches.get()));
+                .ifPresent(connection -> connection.send(message.kind(), encoded(message), batches.get()));
     }
 
     /** Encodes a message. Caches the last result, because a message often goes to several peers in turn. */
@@ -149,7 +149,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         if (connections.isEmpty()) {
             return;
         }
-        MessageKind kind = MessageKind.of(message);
+        MessageKind kind = message.kind();
         byte[] bytes = codec.encode(message);
         for (PeerConnection connection : connections) {
             if (connection.decision().sends(message)) {

@@ -16,7 +16,7 @@ import io.quorate.network.p2p.connection.Priority;
 import io.quorate.network.p2p.connection.Reassembly;
 import io.quorate.network.transport.Origin;
 import io.quorate.protocol.codec.Limits;
-import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.types.MessageKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -131,12 +131,14 @@ public final class HealthMonitor {
                         || progress == Progress.LEFT_BEHIND
                         || progress == Progress.UPGRADE_REQUIRED;
         List<ValidatorHealth> validators = activity.assess(set, replica.self(), peers, progress);
+        Optional<LeftBehindText.Explanation> leftBehind =
+                progress == Progress.LEFT_BEHIND ? LeftBehindText.of(sync, tip.height()) : Optional.empty();
         Optional<String> reason = switch (progress) {
             case FINALIZING, CATCHING_UP, STOPPED -> Optional.empty();
             case STARTING -> Optional.of("it has just started");
             case DISK_STALLED ->
                 diskHealth.currentStall().map(stall -> stall.problem().text());
-            case LEFT_BEHIND -> LeftBehindText.of(sync, tip.height());
+            case LEFT_BEHIND -> leftBehind.map(LeftBehindText.Explanation::reason);
             case UPGRADE_REQUIRED ->
                 replica.rules()
                         .unsupported()
@@ -160,6 +162,7 @@ public final class HealthMonitor {
                 peers,
                 progress,
                 reason,
+                leftBehind.map(LeftBehindText.Explanation::remedy),
                 overdue,
                 signing,
                 signer.map(SignerProblem::detail),

@@ -8,19 +8,24 @@ import java.util.Optional;
 public final class LeftBehindText {
     private LeftBehindText() {}
 
-    /** The reason and the advice, if the status says that the node at this height is left behind. */
-    static Optional<String> of(SyncStatus status, long height) {
+    /** Why the node is left behind, and what to do about it. */
+    record Explanation(String reason, String remedy) {}
+
+    /** Returns the explanation if the status says that the node at this height is left behind. */
+    static Optional<Explanation> of(SyncStatus status, long height) {
         String reason = "this node is left behind at height " + height + ": peers have pruned the next block, and ";
         if (status instanceof SyncStatus.Downloading download) {
-            return Optional.of(reason + "it is fetching the snapshot of block " + download.snapshot()
-                    + NodeHealth.ADVICE + "wait: the node restarts from the snapshot when it is verified");
+            return Optional.of(new Explanation(
+                    reason + "it is fetching the snapshot of block " + download.snapshot(),
+                    "wait: the node restarts from the snapshot when it is verified"));
         }
         if (status instanceof SyncStatus.Restored restored) {
-            return Optional.of(reason + "it has verified the snapshot of block " + restored.snapshot()
-                    + NodeHealth.ADVICE + "wait: the node is restarting");
+            return Optional.of(new Explanation(
+                    reason + "it has verified the snapshot of block " + restored.snapshot(),
+                    "wait: the node is restarting"));
         }
         return status instanceof SyncStatus.Blocked blocked
-                ? Optional.of(reason + obstacle(blocked) + NodeHealth.ADVICE + advice(blocked))
+                ? Optional.of(new Explanation(reason + obstacle(blocked), advice(blocked)))
                 : Optional.empty();
     }
 

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
  *
  * @param replica the state of consensus that was assessed
  * @param reason why the node does not follow the chain; empty if it finalizes blocks or is catching up
+ * @param remedy what to do about that reason, if only the node knows it
  * @param overdue whether that reason deserves a warning, unlike the short wait after a start or a reconnection
  * @param signerDetail what the signer did, if it is the reason why the node does not sign
  * @param missingKey the key that the validator set names for this node's account, if the node lacks it
@@ -26,6 +27,7 @@ public record NodeHealth(
         List<PeerSummary> peers,
         Progress progress,
         Optional<String> reason,
+        Optional<String> remedy,
         boolean overdue,
         NodeSigning signing,
         Optional<String> signerDetail,
@@ -34,7 +36,7 @@ public record NodeHealth(
         Duration clockOffset,
         List<ValidatorHealth> validators,
         DiskHealth disk) {
-    /** Separates a problem from its remedy in one line. */
+    /** Separates a problem from its remedy in one line of the log. */
     public static final String ADVICE = "; to do: ";
 
     public NodeHealth {
@@ -61,6 +63,7 @@ public record NodeHealth(
                 List.of(),
                 Progress.STOPPED,
                 Optional.of(reason),
+                Optional.empty(),
                 false,
                 NodeSigning.STOPPED,
                 Optional.empty(),

@@ -5,8 +5,10 @@ import io.quorate.protocol.types.SigningState;
 /** Whether a node signs votes, and if not, why: the replica's {@link SigningState}, and what only the node knows. */
 public enum NodeSigning {
     NO_VALIDATOR(SigningState.NO_VALIDATOR.text()),
-    ASKING(SigningState.ASKING.text()),
-    LISTENING(SigningState.LISTENING.text()),
+    AWAITING_QUORUM(SigningState.AWAITING_QUORUM.text()),
+    AWAITING_BLOCKS(SigningState.AWAITING_BLOCKS.text()),
+    AWAITING_REMAINING_ANSWERS(SigningState.AWAITING_REMAINING_ANSWERS.text()),
+    DOPPELGANGER_CHECK(SigningState.DOPPELGANGER_CHECK.text()),
     SIGNING(SigningState.SIGNING.text()),
     SILENCED(SigningState.SILENCED.text()),
     /** The node's account is in the validator set, with a key that the node does not hold. */
@@ -34,8 +36,11 @@ public enum NodeSigning {
     public static NodeSigning of(SigningState state) {
         return switch (state) {
             case NO_VALIDATOR -> NO_VALIDATOR;
-            case ASKING -> ASKING;
-            case LISTENING -> LISTENING;
+            case AWAITING_QUORUM -> AWAITING_QUORUM;
+            case AWAITING_BLOCKS -> AWAITING_BLOCKS;
+            case AWAITING_REMAINING_ANSWERS -> AWAITING_REMAINING_ANSWERS;
+            case DOPPELGANGER_CHECK -> DOPPELGANGER_CHECK;
+
             case SIGNING -> SIGNING;
             case SILENCED -> SILENCED;
         };
@@ -48,7 +53,10 @@ public enum NodeSigning {
 
     /** Whether the validator has yet to begin signing, which it does by itself. */
     public boolean isStarting() {
-        return this == ASKING || this == LISTENING;
+        return this == AWAITING_QUORUM
+                || this == AWAITING_BLOCKS
+                || this == AWAITING_REMAINING_ANSWERS
+                || this == DOPPELGANGER_CHECK;
     }
 
     /** Whether the validator should vote and cannot, so that its operator has to act. */

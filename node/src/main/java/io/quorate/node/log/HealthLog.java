@@ -43,7 +43,10 @@ public final class HealthLog {
         long now = nanos.getAsLong();
         if (health.overdue() && now - stallLoggedNanos > STALL_REPEAT_NANOS) {
             stallLoggedNanos = now;
-            CONSENSUS.warn("{}", health.reason().orElseThrow());
+            CONSENSUS.warn(
+                    "{}{}",
+                    health.reason().orElseThrow(),
+                    health.remedy().map(NodeHealth.ADVICE::concat).orElse(""));
         }
         if (health.signing() != signing) {
             signingChanged(health.signing());
@@ -92,8 +95,8 @@ public final class HealthLog {
             NODE.warn("this validator {}; {}", next.text(), NodeSigning.WRONG_KEY_ADVICE);
         } else if (next.isOfSigner()) {
             NODE.warn("this validator {}; see quorate diagnose", next.text());
-        } else if (next.isStarting()
-                || ((signing.isStarting() || signing.isOfSigner()) && next == NodeSigning.SIGNING)) {
+        } else if (signing.isOfSigner() && (next.isStarting() || next == NodeSigning.SIGNING)) {
+            // LogObserver reports all other changes, since the replica knows their reasons and time limits.
             NODE.info("this validator {}", next.text());
         }
         signing = next;

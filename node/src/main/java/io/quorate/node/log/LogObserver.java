@@ -9,8 +9,10 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -37,6 +39,9 @@ public final class LogObserver implements Observer {
     /** Each leader's invalid proposals cause one warning a minute. Further ones are debug lines. */
     private final RepeatLimit<ValidatorIndex> invalidWarnings =
             new RepeatLimit<>(Duration.ofMinutes(1), System::nanoTime);
+
+    /** A validator that is down fails every view that it leads, so each leader and reason gets one line a minute. */
+    private final RepeatLimit<String> nullifications = new RepeatLimit<>(Duration.ofMinutes(1), System::nanoTime);
 
     private long lastNanos = System.nanoTime() - LINE_INTERVAL_NANOS;
     private long blocks;
@@ -68,6 +73,22 @@ public final class LogObserver implements Observer {
         if (LOG.isTraceEnabled()) {
             LOG.trace("{} voted {}", names.of(vote.subject().round().epoch(), vote.validator()), vote.subject());
         }
+    }
+
+    @Override
+    public void nullified(Round round, ValidatorIndex leader, NullifyReason reason) {
+        LOG.atLevel(nullifications.isDue(leader + " " + reason) ? Level.INFO : Level.DEBUG)
+                .log(
+                        "view {}, led by {}, was nullified: {} ({})",
+                        round,
+                        names.of(round.epoch(), leader),
+                        reason.text(),
+                        reason.label());
+    }
+
+    @Override
+    public void signingChanged(SigningChange change) {
+        LOG.info("{}", change.text());
     }
 
     @Override

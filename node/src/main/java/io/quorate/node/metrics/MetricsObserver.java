@@ -11,6 +11,7 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
@@ -152,6 +153,11 @@ public final class MetricsObserver implements Observer {
         if (certificate.kind() == VoteKind.NULLIFY) {
             metrics.skippedViews.add(1, names.of(certificate.round().epoch(), votes.leader));
         }
+    }
+
+    @Override
+    public void nullified(Round round, ValidatorIndex leader, NullifyReason reason) {
+        metrics.nullifiedViews.add(1, reason.label());
     }
 
     @Override

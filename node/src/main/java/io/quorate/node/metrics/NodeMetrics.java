@@ -23,6 +23,7 @@ import io.quorate.network.limits.Resource;
 import io.quorate.network.limits.ResourceScope.Level;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerFault;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,6 +92,15 @@ public final class NodeMetrics implements AutoCloseable {
                     .map(Slash.Reason::label)
                     .toArray(String[]::new));
     final LabelledCounter skippedViews = labelled("consensus.skipped.views", "Nullified views, by leader", "leader");
+    final LabelledCounter nullifiedViews = labelled(
+                    "consensus.nullified.views",
+                    "Nullified views, by the reason for which this node gave them up: leader_time"
+                            + "out, view_timeout, invalid_proposal, proposal_rejected, leader_nullified, leader_ina"
+                            + "ctive, leader_clock_ahead, or other_validators if it had not",
+                    "reason")
+            .startingAtZero(Arrays.stream(NullifyReason.values())
+                    .map(NullifyReason::label)
+                    .toArray(String[]::new));
     final LabelledCounter votesMissing =
             labelled("consensus.vote.missing", "Rounds in which a validator's vote was not received", "validator");
     final Counter refusedVotes = counter(
@@ -124,7 +134,8 @@ public final class NodeMetrics implements AutoCloseable {
     private final AtomicInteger participants = new AtomicInteger();
     private final AtomicLong activePower = new AtomicLong();
     private final MultiGauge signing = MultiGauge.builder("consensus.signing")
-            .description("1 while this validator signs votes, else 0. Reasons: asking, listening (both after a start),"
+            .description("1 while this validator signs votes, else 0. Reasons: awaiting_quorum, awaiting_blocks,"
+                    + " awaiting_remaining_answers, doppelganger_check (all four after a start),"
                     + " silenced, wrong_key, signer_absent, signer_slow, signer_refuses, signer_busy, stopped")
             .register(registry);
     private final MultiGauge silence = MultiGauge.builder("consensus.validator.silence")

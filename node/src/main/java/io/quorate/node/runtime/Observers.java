@@ -9,8 +9,10 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -110,6 +112,16 @@ final class Observers implements Observer {
     @Override
     public void certified(Certificate certificate) {
         forEach(certificate.signatureBytes(), observer -> observer.certified(certificate));
+    }
+
+    @Override
+    public void nullified(Round round, ValidatorIndex leader, NullifyReason reason) {
+        forEach(observer -> observer.nullified(round, leader, reason));
+    }
+
+    @Override
+    public void signingChanged(SigningChange change) {
+        forEach(observer -> observer.signingChanged(change));
     }
 
     @Override

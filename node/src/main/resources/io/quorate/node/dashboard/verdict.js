@@ -35,7 +35,8 @@ export function summarizeHealth(health, view) {
   }
   // A node that is behind knows only an old validator set, and nothing of today's blocks.
   if (health.progress === 'LEFT_BEHIND' || health.progress === 'BEHIND') {
-    return { level: health.progress === 'BEHIND' ? 'warn' : 'bad', verdict: 'This node is behind', why: sentence(health.reason) };
+    const why = [health.reason, ...(health.remedy === undefined ? [] : [health.remedy])].map((text) => sentence(text)).join(' ');
+    return { level: health.progress === 'BEHIND' ? 'warn' : 'bad', verdict: 'This node is behind', why };
   }
   if (health.healthy && health.syncTarget !== undefined) {
     return { level: 'warn', verdict: 'Catching up', why: `At block ${whole(health.finalizedHeight)} of ${whole(health.syncTarget)}.` };

@@ -250,7 +250,8 @@ class HealthMonitorTest {
         node.monitor.onSyncStatus(
                 new SyncStatus.Blocked(SyncStatus.Obstacle.TRUST_EXPIRED, new Height(900), new Height(850)));
 
-        assertThat(reasonAmong(7)).contains("left behind at height 7", "evidence window", "850", "--trusted");
+        assertThat(reasonAmong(7)).contains("left behind at height 7", "evidence window");
+        assertThat(health.remedy().orElseThrow()).contains("850", "--trusted");
         assertThat(health.progress()).isEqualTo(Progress.LEFT_BEHIND);
     }
 
@@ -327,7 +328,7 @@ class HealthMonitorTest {
         health = node.check(snapshot, List.of());
 
         assertThat(health.reason().orElseThrow()).contains("or for its timeout: charlie voted to skip it");
-        assertThat(WaitingText.of(snapshot, NodeSigning.LISTENING, String::valueOf))
+        assertThat(WaitingText.of(snapshot, NodeSigning.DOPPELGANGER_CHECK, String::valueOf))
                 .contains("this validator listens");
         assertThat(WaitingText.of(snapshot, NodeSigning.STOPPED, String::valueOf))
                 .isEqualTo("nothing: this node is stopped");

@@ -161,6 +161,7 @@ class ValidatorActivityTest {
                     peers,
                     progress,
                     Optional.empty(),
+                    Optional.empty(),
                     false,
                     NodeSigning.SIGNING,
                     Optional.empty(),

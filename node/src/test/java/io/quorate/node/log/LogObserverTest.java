@@ -13,6 +13,7 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -115,5 +116,14 @@ class LogObserverTest {
                         event(EpochEnd.JOINED, Map.of("name", "", "account", "ab")),
                         event(EpochEnd.EPOCH_ENDED, Map.of()))))
                 .isEqualTo("removed org-e, added ab");
+    }
+
+    @Test
+    void aNullifiedViewIsLoggedWithItsLeaderAndReasonButNotAgainAtOnce() {
+        observer.nullified(Round.of(1, 7), new ValidatorIndex(1), NullifyReason.LEADER_TIMEOUT);
+        observer.nullified(Round.of(1, 11), new ValidatorIndex(1), NullifyReason.LEADER_TIMEOUT);
+        assertThat(log.lines())
+                .containsExactly(
+                        "view 1/7, led by bob, was nullified: its proposal did not arrive in time (leader_timeout)");
     }
 }

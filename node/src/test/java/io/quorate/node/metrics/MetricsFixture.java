@@ -47,7 +47,7 @@ public final class MetricsFixture {
             metrics.validatorKnown("alice");
             metrics.networkBytes("in", "vote", 100);
             metrics.invalidProposals.add(1, "alice");
-            metrics.signing(NodeSigning.ASKING);
+            metrics.signing(NodeSigning.AWAITING_QUORUM);
             metrics.silence(Map.of("alice", Duration.ZERO));
             metrics.validatorClocks(Map.of("alice", Duration.ZERO));
             metrics.upgrade(Optional.of(Json.parse(RpcHarness.parse(UPGRADE), Upgrade.class)));

@@ -14,6 +14,7 @@ import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
@@ -242,5 +243,13 @@ class MetricsObserverTest {
         assertThat(metrics.scrape())
                 .contains("byzantine_nodes_detected_total{reason=\"Equivocation\"} 2.0\n")
                 .contains("byzantine_nodes_detected_total{reason=\"Collusion\"} 2.0\n");
+    }
+
+    @Test
+    void aNullifiedViewIsCountedByReasonAndOtherReasonsStayAtZero() {
+        observer.nullified(Round.of(1, 6), validator(2), NullifyReason.LEADER_INACTIVE);
+        assertThat(metrics.scrape())
+                .contains("consensus_nullified_views_total{reason=\"leader_inactive\"} 1.0\n")
+                .contains("consensus_nullified_views_total{reason=\"view_timeout\"} 0.0\n");
     }
 }

@@ -44,6 +44,7 @@ class NodeMetricsTest {
             "vote_propagation_seconds_bucket",
             "consensus_view",
             "consensus_epoch",
+            "consensus_nullified_views_total",
             "consensus_skipped_views_total",
             "consensus_vote_missing_total",
             "consensus_refused_votes_total",
@@ -95,7 +96,7 @@ class NodeMetricsTest {
 
     private String scrapeOfABusyNode() {
         metrics.validatorKnown("alice");
-        metrics.signing(NodeSigning.ASKING);
+        metrics.signing(NodeSigning.AWAITING_QUORUM);
         metrics.silence(Map.of("dave", Duration.ofSeconds(42)));
         metrics.validatorClocks(Map.of("dave", Duration.ofMillis(5_200)));
         metrics.networkBytes("in", "vote", 100);

@@ -576,6 +576,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 peers(),
                 progress(),
                 unhealthy,
+                Optional.empty(),
                 unhealthy.isPresent(),
                 signing,
                 Optional.empty(),

@@ -65,7 +65,7 @@ class RpcHttpTest {
     @Test
     void aValidatorIsNotReadyBeforeItSigns() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
-            for (NodeSigning state : List.of(NodeSigning.ASKING, NodeSigning.LISTENING)) {
+            for (NodeSigning state : List.of(NodeSigning.AWAITING_QUORUM, NodeSigning.DOPPELGANGER_CHECK)) {
                 rpc.node.signing(state);
                 assertThat(rpc.get("/health").statusCode()).isEqualTo(200);
                 assertThat(rpc.get("/ready").statusCode()).isEqualTo(503);

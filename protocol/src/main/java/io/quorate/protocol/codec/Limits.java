@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;

@@ -6,6 +6,7 @@ import io.quorate.protocol.codec.MessageShape.Field;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
 import java.util.Optional;
 
 /** Encodes and decodes messages: see {@code wire.proto}. Each message has exactly one valid encoding. Thread-safe. */
@@ -16,8 +17,8 @@ public final class WireCodec {
      * @throws IllegalStateException if it exceeds {@link Limits#WIDEST}, which is a bug of the sender
      */
     public static byte[] encode(Message message) {
-        byte[] bytes = envelope(message).toByteArray();
-        MessageKind kind = MessageKind.of(message);
+        byte[] bytes = envelope(message).build().toByteArray();
+        MessageKind kind = message.kind();
         if (bytes.length > Limits.WIDEST.bytes(kind)) {
             throw new IllegalStateException(
                     "a " + kind.label() + " of " + bytes.length + " bytes is over the limit and must not be sent");
@@ -48,53 +49,64 @@ public final class WireCodec {
         return message(kind, Parsing.parse(bytes, limits.schema().message(kind), Wire.Envelope.parser()));
     }
 
-    private static Wire.Envelope envelope(Message message) {
+    private static Wire.Envelope.Builder envelope(Message message) {
         Wire.Envelope.Builder wire = Wire.Envelope.newBuilder();
-        if (message instanceof Message.ProposalMessage proposalMessage) {
-            Wire.ProposalMessage.Builder body =
-                    Wire.ProposalMessage.newBuilder().setProposal(ToWire.proposal(proposalMessage.proposal()));
-            proposalMessage.entry().ifPresent(entry -> body.setEntry(ToWire.certificate(entry)));
-            wire.setProposal(body);
-        } else if (message instanceof Message.VoteMessage cast) {
-            wire.setVote(ToWire.vote(cast.vote()));
-        } else if (message instanceof Message.CertificateMessage certificateMessage) {
-            wire.setCertificate(ToWire.certificate(certificateMessage.certificate()));
-        } else if (message instanceof Message.TransactionsMessage transactionsMessage) {
-            Wire.Transactions.Builder body = Wire.Transactions.newBuilder()
-                    .addAllTransactions(ToWire.transactions(transactionsMessage.transactions()));
-            transactionsMessage.round().ifPresent(round -> body.setRound(ToWire.round(round)));
-            wire.setTransactions(body);
-        } else if (message instanceof Message.StatusMessage statusMessage) {
-            wire.setStatus(ToWire.status(statusMessage.status()));
-        } else if (message instanceof Message.VoteRequest request) {
-            wire.setVoteRequest(ToWire.round(request.round()));
-        } else if (message instanceof Message.BlockRequest request) {
-            wire.setBlockRequest(Wire.BlockRequest.newBuilder().setBlock(ToWire.blockId(request.block())));
-        } else if (message instanceof Message.RangeRequest request) {
-            wire.setRangeRequest(Wire.RangeRequest.newBuilder()
-                    .setFrom(request.from().number())
-                    .setCount(request.count()));
-        } else if (message instanceof Message.BlockResponse blockResponse) {
-            Wire.BlockResponse.Builder body = Wire.BlockResponse.newBuilder()
-                    .setBlock(ToWire.block(blockResponse.block()))
-                    .setById(blockResponse.byId());
-            blockResponse
-                    .finalization()
-                    .ifPresent(certificate -> body.setFinalization(ToWire.certificate(certificate)));
-            wire.setBlockResponse(body);
-        } else if (message instanceof Message.EvidenceMessage evidenceMessage) {
-            wire.setEvidence(ToWire.evidence(evidenceMessage.evidence()));
-        } else if (message instanceof Message.HistoryRequest request) {
-            wire.setHistoryRequest(Wire.HistoryRequest.newBuilder()
-                    .setQuery(ToWire.historyQuery(request.query()))
-                    .setSignature(ToWire.signature(request.signature())));
-        } else if (message instanceof Message.HistoryResponse response) {
-            wire.setHistoryResponse(
-                    ToWire.historyAnswer(response.answer()).setSignature(ToWire.signature(response.signature())));
-        } else if (message instanceof Message.SnapshotMessage snapshot) {
-            wire.setSnapshot(ByteString.copyFrom(snapshot.content()));
-        }
-        return wire.build();
+        return switch (message.kind()) {
+            case PROPOSAL -> wire.setProposal(body((Message.ProposalMessage) message));
+            case VOTE -> wire.setVote(ToWire.vote(((Message.VoteMessage) message).vote()));
+            case CERTIFICATE ->
+                wire.setCertificate(ToWire.certificate(((Message.CertificateMessage) message).certificate()));
+            case TRANSACTIONS -> wire.setTransactions(body((Message.TransactionsMessage) message));
+            case STATUS -> wire.setStatus(ToWire.status(((Message.StatusMessage) message).status()));
+            case VOTE_REQUEST -> wire.setVoteRequest(ToWire.round(((Message.VoteRequest) message).round()));
+            case BLOCK_REQUEST -> wire.setBlockRequest(body((Message.BlockRequest) message));
+            case RANGE_REQUEST -> wire.setRangeRequest(body((Message.RangeRequest) message));
+            case BLOCK_RESPONSE -> wire.setBlockResponse(body((Message.BlockResponse) message));
+            case EVIDENCE -> wire.setEvidence(ToWire.evidence(((Message.EvidenceMessage) message).evidence()));
+            case HISTORY_REQUEST -> wire.setHistoryRequest(body((Message.HistoryRequest) message));
+            case HISTORY_RESPONSE -> wire.setHistoryResponse(body((Message.HistoryResponse) message));
+            case SNAPSHOT -> wire.setSnapshot(ByteString.copyFrom(((Message.SnapshotMessage) message).content()));
+        };
+    }
+
+    private static Wire.ProposalMessage.Builder body(Message.ProposalMessage message) {
+        Wire.ProposalMessage.Builder body =
+                Wire.ProposalMessage.newBuilder().setProposal(ToWire.proposal(message.proposal()));
+        message.entry().ifPresent(entry -> body.setEntry(ToWire.certificate(entry)));
+        return body;
+    }
+
+    private static Wire.Transactions.Builder body(Message.TransactionsMessage message) {
+        Wire.Transactions.Builder body =
+                Wire.Transactions.newBuilder().addAllTransactions(ToWire.transactions(message.transactions()));
+        message.round().ifPresent(round -> body.setRound(ToWire.round(round)));
+        return body;
+    }
+
+    private static Wire.BlockRequest.Builder body(Message.BlockRequest request) {
+        return Wire.BlockRequest.newBuilder().setBlock(ToWire.blockId(request.block()));
+    }
+
+    private static Wire.RangeRequest.Builder body(Message.RangeRequest request) {
+        return Wire.RangeRequest.newBuilder().setFrom(request.from().number()).setCount(request.count());
+    }
+
+    private static Wire.BlockResponse.Builder body(Message.BlockResponse response) {
+        Wire.BlockResponse.Builder body = Wire.BlockResponse.newBuilder()
+                .setBlock(ToWire.block(response.block()))
+                .setById(response.byId());
+        response.finalization().ifPresent(certificate -> body.setFinalization(ToWire.certificate(certificate)));
+        return body;
+    }
+
+    private static Wire.HistoryRequest.Builder body(Message.HistoryRequest request) {
+        return Wire.HistoryRequest.newBuilder()
+                .setQuery(ToWire.historyQuery(request.query()))
+                .setSignature(ToWire.signature(request.signature()));
+    }
+
+    private static Wire.HistoryResponse.Builder body(Message.HistoryResponse response) {
+        return ToWire.historyAnswer(response.answer()).setSignature(ToWire.signature(response.signature()));
     }
 
     private static Message message(MessageKind kind, Wire.Envelope wire) {

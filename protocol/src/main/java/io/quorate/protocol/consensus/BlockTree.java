@@ -8,6 +8,7 @@ import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -583,6 +584,14 @@ final class BlockTree {
         return tip.height().number() - head.height().number() >= ConsensusConfig.MAX_UNFINALIZED
                 || certifiedBytes() >= BlockMemory.BACKLOG
                 || certifiedBytes() + resultBytes >= memory.bytes() / 2;
+    }
+
+    /** Asserts that a block may become the next head. The caller does so before it writes the block to the store. */
+    void requireChildOfHead(Block next) {
+        CoreInvariant.FINAL_BLOCK_EXTENDS_HEAD.require(
+                next.header().parent().equals(head.id())
+                        && next.height().equals(head.height().next()),
+                next);
     }
 
     /** Makes a child of the head the new head, and drops all blocks that do not descend from it. */

@@ -15,7 +15,9 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status.VoteHoldings;
@@ -29,7 +31,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -100,7 +101,7 @@ public final class Consensus {
         this.config = config;
         this.effects = effects;
         this.keys = keys;
-        this.tree = new BlockTree(application, finalState, head, config.blockMemory(), new Journal(effects));
+        this.tree = new BlockTree(application, finalState, head, config.blockMemory(), effects::store);
         this.voter = new Voter(config, tree);
         EpochRules rules = effects.rules();
         this.proposer = new Proposer(config, tree, application, effects, rules.parameters());
@@ -122,13 +123,6 @@ public final class Consensus {
                     epoch.finalize(certificate.view());
                     advanceView(certificate);
                 });
-    }
-
-    private record Journal(Effects effects) implements Consumer<Block> {
-        @Override
-        public void accept(Block block) {
-            effects.store(block);
-        }
     }
 
     // ---- inputs
@@ -413,23 +407,52 @@ public final class Consensus {
         activity.recordActivity(validator, epoch.current());
     }
 
-    /** Called when a timer fires. Timers of another round are ignored. */
-    public void onTimer(Timer timer) {
-        if (timer instanceof Timer.Leader leader && leader.round().equals(epoch.round())) {
+    /** Handles a timer of a round. Timers are never cancelled, so one that belongs to another round does nothing. */
+    public void onTimer(Timer.OfRound timer) {
+        if (timer.round().equals(epoch.round())) {
+            timer.accept(new RoundTimers());
+        }
+        progress();
+    }
+
+    /** Handles the timers of the current round. They mostly record what has happened; {@link #progress} acts on it. */
+    private final class RoundTimers implements Timer.RoundVisitor {
+        @Override
+        public void onLeader() {
             epoch.view(epoch.current()).recordLeaderTimedOut();
-        } else if (timer instanceof Timer.ViewEnd end && end.round().equals(epoch.round())) {
+        }
+
+        @Override
+        public void onViewEnd() {
             epoch.view(epoch.current()).recordTimedOut();
-        } else if (timer instanceof Timer.Idle idle && idle.round().equals(epoch.round())) {
+        }
+
+        @Override
+        public void onIdle() {
             pacemaker.onIntervalOver();
             dirty = true;
-        } else if (timer instanceof Timer.Recheck recheck && recheck.round().equals(epoch.round())) {
+        }
+
+        @Override
+        public void onRecheck() {
             pacemaker.onRecheck();
             dirty = true;
-        } else if (timer instanceof Timer.Repeat repeat && repeat.round().equals(epoch.round())) {
-            repeat();
-        } else if (timer instanceof Timer.Tick) {
-            proofs.onTick();
         }
+
+        @Override
+        public void onRepeat() {
+            repeat();
+        }
+    }
+
+    /** Does the periodic work: it improves epoch proofs, and asks again for blocks that a finalization needs. */
+    public void onTick() {
+        proofs.onTick();
+        progress();
+    }
+
+    /** Continues to commit final blocks after the previous step has reached its limit of work. */
+    public void onContinue() {
         progress();
     }
 
@@ -472,6 +495,10 @@ public final class Consensus {
 
     private void begin(EpochStart next, Optional<Certificate> by) {
         // consensus.md, Epochs
+        CoreInvariant.EPOCH_FOLLOWS_LAST_BLOCK.require(
+                next.epoch().equals(epoch.epoch().next())
+                        && next.block().equals(tree.head().id()),
+                next.epoch());
         boundary = by;
         finalizer.clear();
         epoch.end();
@@ -511,6 +538,7 @@ public final class Consensus {
             Block block = propose.block();
             emptyAt = block.transactions().isEmpty() ? Optional.of(now) : Optional.empty();
             Subject subject = Subject.notarize(epoch.round(), propose.parentView(), block.id());
+            requireMayCast(state, subject);
             tree.journal(block.id());
             state.recordRequested(VoteKind.NOTARIZE);
             return requested(state, subject, effects.propose(block, subject, entry, own -> {
@@ -560,7 +588,13 @@ public final class Consensus {
 
     private boolean tryNullify() {
         ViewState state = epoch.view(epoch.current());
-        if (!Voter.mayNullify(epoch, state, activity, punctuality) || !cast(state, Subject.nullify(epoch.round()))) {
+        Optional<NullifyReason> reason = Voter.nullifyReason(epoch, state, activity, punctuality);
+        if (reason.isEmpty()) {
+            return false;
+        }
+        // The reason is recorded first, because this vote may complete the nullification that reports it.
+        state.recordNullifyReason(reason.get());
+        if (!cast(state, Subject.nullify(epoch.round()))) {
             return false;
         }
         pacemaker.scheduleResend(epoch.round(state.view()));
@@ -582,9 +616,15 @@ public final class Consensus {
         if (epoch.self().isEmpty()) {
             return false;
         }
+        requireMayCast(state, subject);
         // consensus.md, Signers: a requested vote counts as cast
         state.recordRequested(subject.kind());
         return requested(state, subject, effects.cast(subject, own -> keepOwn(state, own)));
+    }
+
+    private void requireMayCast(ViewState state, Subject subject) {
+        CoreInvariant.VOTES_ONLY_WHEN_ALLOWED.require(started && !votingStopped, subject);
+        Voter.requireConsistent(epoch, state, subject);
     }
 
     /** Records the outcome of a request for a vote; returns {@code allowed}. */
@@ -673,10 +713,19 @@ public final class Consensus {
                 castFinalize(state, certificate);
             }
             case FINALIZE -> finalizer.add(certificate);
-            case NULLIFY -> {} // consensus.md, Nullification: nothing more than entering the next view, below
+            case NULLIFY -> reportNullified(state);
         }
         advanceView(certificate);
         return true;
+    }
+
+    /** Tells the operator why a view has failed. Views that this replica only passes while it catches up are left out. */
+    private void reportNullified(ViewState state) {
+        // consensus.md, Nullification: for the protocol, a nullification only lets the replica enter the next view.
+        View view = state.view();
+        if (started && epoch.admits(view) && !view.isAfter(epoch.current())) {
+            effects.nullified(epoch.round(view), epoch.leader(view), state.nullifyReason());
+        }
     }
 
     private void advanceView(Certificate certificate) {

@@ -10,6 +10,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
@@ -103,6 +104,9 @@ public interface Effects {
 
     /** Called when a proposal is invalid, so that the view will be nullified. */
     void invalid(Proposal proposal, Rejection rejection);
+
+    /** Reports that a view up to the current one was nullified, and why this replica gave it up. */
+    void nullified(Round round, ValidatorIndex leader, NullifyReason reason);
 
     /** Called when a block that this replica built, with these transactions, was notarized. */
     void proposalAccepted(Round round, List<Transaction> transactions);

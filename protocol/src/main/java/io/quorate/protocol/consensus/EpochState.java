@@ -7,6 +7,7 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
@@ -91,6 +92,7 @@ final class EpochState {
     }
 
     void enter(View view) {
+        CoreInvariant.VIEW_RISES.require(view.isAfter(current), view);
         views.subMap(current, view).values().forEach(ViewState::forgetProposal);
         current = view;
     }
@@ -107,6 +109,7 @@ final class EpochState {
 
     /** Sets the highest finalized view, and drops the views below the window. */
     void finalize(View view) {
+        CoreInvariant.FINALIZED_VIEW_RISES.require(!view.isBefore(finalized), view);
         finalized = view;
         // Views within a window below finality are kept, to compare late votes.
         View keep = view.number() > ConsensusConfig.WINDOW ? view.plus(-ConsensusConfig.WINDOW) : View.ZERO;

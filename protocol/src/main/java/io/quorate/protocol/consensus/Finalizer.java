@@ -159,6 +159,7 @@ final class Finalizer {
             }
             Execution execution = valid.execution();
             next = epoch.isLast(block.header()) ? Optional.of(start(block, execution)) : Optional.empty();
+            tree.requireChildOfHead(block);
             effects.commit(block, execution, ownCertificate(epoch, certificate, block), next);
             emptyBlocks.finalized(
                     tree.head().header(), block.header(), epoch.parameters().blockInterval());

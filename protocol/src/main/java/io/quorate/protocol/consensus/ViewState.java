@@ -5,6 +5,7 @@ import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.ViewHoldings;
@@ -48,6 +49,7 @@ final class ViewState {
     private boolean invalid;
     private boolean leaderTimedOut;
     private boolean timedOut;
+    private NullifyReason nullifyReason = NullifyReason.OTHER_VALIDATORS;
 
     ViewState(View view, ValidatorSet set) {
         this.view = view;
@@ -283,6 +285,15 @@ final class ViewState {
         Optional.ofNullable(unchecked.get(validator)).ifPresent(votes -> votes.remove(subject.kind()));
         valid.ifPresent(tally::add);
         return valid;
+    }
+
+    /** Returns why this view was given up, as far as this process knows. */
+    NullifyReason nullifyReason() {
+        return nullifyReason;
+    }
+
+    void recordNullifyReason(NullifyReason reason) {
+        nullifyReason = reason;
     }
 
     boolean invalid() {

@@ -5,6 +5,9 @@ import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.CoreInvariant;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Subject;
@@ -46,23 +49,53 @@ final class Voter {
                 && !state.leaderEquivocated();
     }
 
-    /** Whether this replica may and should give up the current view. */
-    static boolean mayNullify(
+    /**
+     * Returns why this replica should give up the current view now, or nothing if it should not or must not. If several
+     * reasons apply, the one that tells the operator most is returned.
+     */
+    static Optional<NullifyReason> nullifyReason(
             EpochState epoch, ViewState state, ActivityTracker activity, LeaderPunctuality punctuality) {
         // consensus.md, Nullify
         if (epoch.self().isEmpty() || !state.canSend(VoteKind.NULLIFY) || state.sent(VoteKind.FINALIZE)) {
-            return false;
+            return Optional.empty();
         }
         ValidatorIndex leader = epoch.leader(state.view());
-        return state.timedOut()
-                || (state.leaderTimedOut() && !state.proposalSeen())
-                || state.invalid()
-                || (state.sent(VoteKind.NOTARIZE) && state.isRejected())
-                || state.tally().voteOf(leader, Subject.nullify(epoch.round())).isPresent()
-                || (!state.proposalSeen() && activity.isSilent(leader, state.view()))
-                || (!state.sent(VoteKind.NOTARIZE)
-                        && punctuality.hasFastClock(
-                                leader, state.view(), epoch.self().orElseThrow()));
+        if (state.invalid()) {
+            return Optional.of(NullifyReason.INVALID_PROPOSAL);
+        }
+        if (state.sent(VoteKind.NOTARIZE) && state.isRejected()) {
+            return Optional.of(NullifyReason.PROPOSAL_REJECTED);
+        }
+        if (state.tally().voteOf(leader, Subject.nullify(epoch.round())).isPresent()) {
+            return Optional.of(NullifyReason.LEADER_NULLIFIED);
+        }
+        if (!state.proposalSeen() && activity.isSilent(leader, state.view())) {
+            return Optional.of(NullifyReason.LEADER_INACTIVE);
+        }
+        if (!state.sent(VoteKind.NOTARIZE)
+                && punctuality.hasFastClock(leader, state.view(), epoch.self().orElseThrow())) {
+            return Optional.of(NullifyReason.LEADER_CLOCK_AHEAD);
+        }
+        if (state.leaderTimedOut() && !state.proposalSeen()) {
+            return Optional.of(NullifyReason.LEADER_TIMEOUT);
+        }
+        return state.timedOut() ? Optional.of(NullifyReason.VIEW_TIMEOUT) : Optional.empty();
+    }
+
+    /** Asserts that a vote which this replica is about to cast fits its view and its other votes in that view. */
+    static void requireConsistent(EpochState epoch, ViewState state, Subject vote) {
+        if (vote.kind() == VoteKind.FINALIZE) {
+            CoreInvariant.FINALIZES_ONLY_NOTARIZED.require(
+                    state.certificate(VoteKind.NOTARIZE)
+                            .map(Certificate::subject)
+                            .equals(Optional.of(vote.as(VoteKind.NOTARIZE))),
+                    vote);
+            CoreInvariant.NEVER_NULLIFIES_AND_FINALIZES.require(!state.sent(VoteKind.NULLIFY), vote);
+        } else {
+            CoreInvariant.VOTES_IN_CURRENT_VIEW.require(vote.round().equals(epoch.round()), vote);
+            CoreInvariant.NEVER_NULLIFIES_AND_FINALIZES.require(
+                    vote.kind() != VoteKind.NULLIFY || !state.sent(VoteKind.FINALIZE), vote);
+        }
     }
 
     /** The result of validating a proposal. */

@@ -172,19 +172,23 @@ public final class Ingress {
 
     /** The subject of a message, or of the certificate that comes with it. */
     private static Optional<Subject> certified(Message message) {
-        if (message instanceof Message.VoteMessage cast) {
-            return Optional.of(cast.vote().subject());
-        }
-        if (message instanceof Message.CertificateMessage certificateMessage) {
-            return Optional.of(certificateMessage.certificate().subject());
-        }
-        if (message instanceof Message.ProposalMessage proposalMessage) {
-            return proposalMessage.entry().map(Certificate::subject);
-        }
-        if (message instanceof Message.BlockResponse blockResponse) {
-            return blockResponse.finalization().map(Certificate::subject);
-        }
-        return Optional.empty();
+        return switch (message.kind()) {
+            case VOTE -> Optional.of(((Message.VoteMessage) message).vote().subject());
+            case CERTIFICATE ->
+                Optional.of(((Message.CertificateMessage) message).certificate().subject());
+            case PROPOSAL -> ((Message.ProposalMessage) message).entry().map(Certificate::subject);
+            case BLOCK_RESPONSE ->
+                ((Message.BlockResponse) message).finalization().map(Certificate::subject);
+            case TRANSACTIONS,
+                    STATUS,
+                    VOTE_REQUEST,
+                    BLOCK_REQUEST,
+                    RANGE_REQUEST,
+                    EVIDENCE,
+                    HISTORY_REQUEST,
+                    HISTORY_RESPONSE,
+                    SNAPSHOT -> Optional.empty();
+        };
     }
 
     /**

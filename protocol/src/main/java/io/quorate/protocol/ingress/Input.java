@@ -9,8 +9,10 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
+import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Vote;
 import java.util.List;
@@ -18,24 +20,71 @@ import java.util.Optional;
 
 /** An input of a replica. Inputs are plain data, so that they can be recorded and replayed. */
 public sealed interface Input {
+    /** Calls the method of the visitor for this kind of input. */
+    void accept(Visitor visitor);
+
+    /** Handles each kind of input. A new kind does not compile until every visitor handles it. */
+    interface Visitor {
+        void onConnected(Connected input);
+
+        void onDisconnected(Disconnected input);
+
+        void onFired(Fired input);
+
+        void onSignerOpened(SignerOpened input);
+
+        void onSigned(Signed input);
+
+        void onSubmitted(Submitted input);
+
+        void onInvalidMessage(InvalidMessage input);
+
+        void onReceived(Received input);
+    }
+
     /** A peer connected; {@code validator} is the consensus key that it proved to hold, if any. */
-    record Connected(PeerId peer, Optional<PublicKey> validator) implements Input {}
+    record Connected(PeerId peer, Optional<PublicKey> validator) implements Input {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onConnected(this);
+        }
+    }
 
     /** A peer disconnected. */
-    record Disconnected(PeerId peer) implements Input {}
+    record Disconnected(PeerId peer) implements Input {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onDisconnected(this);
+        }
+    }
 
     /** A timer fired. */
-    record Fired(Timer timer) implements Input {}
+    record Fired(Timer timer) implements Input {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onFired(this);
+        }
+    }
 
     /** The signer began to serve this node. The signatures of its stored votes are verified. */
     record SignerOpened(List<SignerReply.HeldKey> keys) implements Input {
         public SignerOpened {
             keys = List.copyOf(keys);
         }
+
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onSignerOpened(this);
+        }
     }
 
     /** The signer answered a request. The signature is verified. */
-    record Signed(SigningRequest request, Signature signature) implements Input {}
+    record Signed(SigningRequest request, Signature signature) implements Input {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onSigned(this);
+        }
+    }
 
     /**
      * Transactions of clients that have passed every {@link TransactionCheck}. They are added together: if a block has
@@ -45,10 +94,20 @@ public sealed interface Input {
         public Submitted {
             transactions = List.copyOf(transactions);
         }
+
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onSubmitted(this);
+        }
     }
 
     /** A peer's message is invalid. */
-    record InvalidMessage(PeerId from, PeerFault peerFault, String reason) implements Input {}
+    record InvalidMessage(PeerId from, PeerFault peerFault, String reason) implements Input {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onInvalidMessage(this);
+        }
+    }
 
     /**
      * A peer's message that {@link Ingress} accepted.
@@ -59,7 +118,7 @@ public sealed interface Input {
     record Received(PeerId from, Message message, boolean known, Content content) implements Input {
         /** Whether the message only repeats what the replica knows. It was not verified. */
         public boolean isRepeated() {
-            return known && content instanceof Content.Unverified;
+            return content instanceof Content.Repeated;
         }
 
         /** Whether to wake the replica. Otherwise the message may wait for the next step, at the latest for a tick. */
@@ -67,44 +126,217 @@ public sealed interface Input {
             // In an idle network most messages are statuses, and their answers can wait.
             return !isRepeated() && !(message instanceof Message.StatusMessage);
         }
+
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onReceived(this);
+        }
     }
 
     /** The verified parts of a message. */
     sealed interface Content {
-        /** The message has no parts to verify, or it is a {@linkplain Received#isRepeated repeated} one. */
-        record Unverified() implements Content {}
+        /** Calls the method of the visitor for this kind of content. */
+        void accept(ContentVisitor visitor);
+
+        /** Handles each kind of content. A new kind does not compile until every visitor handles it. */
+        interface ContentVisitor {
+            void onNewVote(NewVote content);
+
+            void onSurplusVote(SurplusVote content);
+
+            void onKnownVote(KnownVote content);
+
+            void onNewProposal(NewProposal content);
+
+            void onProposalVote(ProposalVote content);
+
+            void onNewCertificate(NewCertificate content);
+
+            void onKnownCertificate(KnownCertificate content);
+
+            void onNewTransactions(NewTransactions content);
+
+            void onNewBlock(NewBlock content);
+
+            void onNewEvidence(NewEvidence content);
+
+            void onKnownEvidence(KnownEvidence content);
+
+            void onPeerStatus(PeerStatus content);
+
+            void onVotesRequested(VotesRequested content);
+
+            void onBlockRequested(BlockRequested content);
+
+            void onRangeRequested(RangeRequested content);
+
+            void onHistoryRequested(HistoryRequested content);
+
+            void onHistoryAnswered(HistoryAnswered content);
+
+            void onSnapshot(Snapshot content);
+
+            void onIgnored(Ignored content);
+        }
+
+        /** Content that only repeats what the replica knows. It was not verified, and must not be trusted. */
+        sealed interface Repeated extends Content {}
+
+        /** A vote for a subject of which the replica holds a certificate. */
+        record KnownVote(Vote vote) implements Repeated {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onKnownVote(this);
+            }
+        }
+
+        /** A certificate for a subject of which the replica holds one, perhaps with other signers. */
+        record KnownCertificate(Certificate certificate) implements Repeated {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onKnownCertificate(this);
+            }
+        }
+
+        /** Evidence of an offence that the replica knows. */
+        record KnownEvidence(Evidence evidence) implements Repeated {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onKnownEvidence(this);
+            }
+        }
 
         /** The vote of a {@link Message.VoteMessage}. */
-        record NewVote(Verified<Vote> vote) implements Content {}
+        record NewVote(Verified<Vote> vote) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onNewVote(this);
+            }
+        }
 
         /** An unverified vote that the replica is not expected to need, given the verified ones before it. */
-        record SurplusVote(Vote vote) implements Content {}
+        record SurplusVote(Vote vote) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onSurplusVote(this);
+            }
+        }
 
         /** The proposal of a {@link Message.ProposalMessage}, and the certificate with it if that is new and useful. */
         record NewProposal(Verified<CheckedProposal> proposal, Optional<Verified<Certificate>> entry)
-                implements Content {}
+                implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onNewProposal(this);
+            }
+        }
 
         /** The same without the block, which was not verified and must not be used. */
-        record ProposalVote(Verified<Vote> vote, Optional<Verified<Certificate>> entry) implements Content {}
+        record ProposalVote(Verified<Vote> vote, Optional<Verified<Certificate>> entry) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onProposalVote(this);
+            }
+        }
 
         /** The certificate of a {@link Message.CertificateMessage}. */
-        record NewCertificate(Verified<Certificate> certificate) implements Content {}
+        record NewCertificate(Verified<Certificate> certificate) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onNewCertificate(this);
+            }
+        }
 
         /** The transactions of a {@link Message.TransactionsMessage} that have passed every {@link TransactionCheck}. */
         record NewTransactions(List<Verified<Transaction>> transactions) implements Content {
             public NewTransactions {
                 transactions = List.copyOf(transactions);
             }
+
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onNewTransactions(this);
+            }
         }
 
         /** The block of a {@link Message.BlockResponse}, and its finalization if that is new. */
-        record NewBlock(Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization)
-                implements Content {}
+        record NewBlock(Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onNewBlock(this);
+            }
+        }
 
         /** The evidence of a {@link Message.EvidenceMessage}. */
-        record NewEvidence(Verified<Evidence> evidence) implements Content {}
+        record NewEvidence(Verified<Evidence> evidence) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onNewEvidence(this);
+            }
+        }
 
         /** The well-formed content of a {@link Message.SnapshotMessage}. */
-        record Snapshot(SnapshotContent content) implements Content {}
+        record Snapshot(SnapshotContent content) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onSnapshot(this);
+            }
+        }
+
+        /** The status of the peer. A status is not signed, so it is only the peer's claim. */
+        record PeerStatus(Status status) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onPeerStatus(this);
+            }
+        }
+
+        /** The peer asks for the certificates of a round, or for its votes if there is no certificate. */
+        record VotesRequested(Round round) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onVotesRequested(this);
+            }
+        }
+
+        /** The peer asks for a block by its id. */
+        record BlockRequested(Message.BlockRequest request) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onBlockRequested(this);
+            }
+        }
+
+        /** The peer asks for final blocks by their height. */
+        record RangeRequested(Message.RangeRequest request) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onRangeRequested(this);
+            }
+        }
+
+        /** A validator that has started asks which of its votes this replica holds. Its signature is verified. */
+        record HistoryRequested(Message.HistoryRequest request) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onHistoryRequested(this);
+            }
+        }
+
+        /** A validator answers such a request. Its signature and the votes in the answer are verified. */
+        record HistoryAnswered(Message.HistoryResponse response) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onHistoryAnswered(this);
+            }
+        }
+
+        /** The message is not meant for a replica. */
+        record Ignored() implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onIgnored(this);
+            }
+        }
     }
 }

@@ -37,27 +37,32 @@ public final class MessageFootprint {
     }
 
     private static long content(Message message) {
-        if (message instanceof Message.ProposalMessage proposalMessage) {
-            return bytes(proposalMessage.proposal().block().transactions())
-                    + proposalMessage.entry().map(MessageFootprint::bytes).orElse(0L);
-        } else if (message instanceof Message.BlockResponse blockResponse) {
-            return bytes(blockResponse.block().transactions())
-                    + blockResponse.finalization().map(MessageFootprint::bytes).orElse(0L);
-        } else if (message instanceof Message.TransactionsMessage transactionsMessage) {
-            return bytes(transactionsMessage.transactions());
-        } else if (message instanceof Message.CertificateMessage certificateMessage) {
-            return bytes(certificateMessage.certificate());
-        } else if (message instanceof Message.EvidenceMessage evidenceMessage) {
-            return bytes(evidenceMessage.evidence());
-        } else if (message instanceof Message.HistoryResponse historyResponse) {
-            List<Vote> votes = historyResponse.answer().votes();
-            return MESSAGE_BYTES + votes.size() * VOTE_BYTES + excess(votes) + excess(historyResponse.signature());
-        } else if (message instanceof Message.HistoryRequest request) {
-            return MESSAGE_BYTES + request.query().validator().length() + excess(request.signature());
-        } else if (message instanceof Message.StatusMessage statusMessage) {
-            return bytes(statusMessage.status());
-        }
-        return MESSAGE_BYTES;
+        return switch (message.kind()) {
+            case PROPOSAL -> {
+                Message.ProposalMessage proposal = (Message.ProposalMessage) message;
+                yield bytes(proposal.proposal().block().transactions())
+                        + proposal.entry().map(MessageFootprint::bytes).orElse(0L);
+            }
+            case BLOCK_RESPONSE -> {
+                Message.BlockResponse response = (Message.BlockResponse) message;
+                yield bytes(response.block().transactions())
+                        + response.finalization().map(MessageFootprint::bytes).orElse(0L);
+            }
+            case HISTORY_REQUEST -> {
+                Message.HistoryRequest request = (Message.HistoryRequest) message;
+                yield MESSAGE_BYTES + request.query().validator().length() + excess(request.signature());
+            }
+            case HISTORY_RESPONSE -> {
+                Message.HistoryResponse response = (Message.HistoryResponse) message;
+                List<Vote> votes = response.answer().votes();
+                yield MESSAGE_BYTES + votes.size() * VOTE_BYTES + excess(votes) + excess(response.signature());
+            }
+            case TRANSACTIONS -> bytes(((Message.TransactionsMessage) message).transactions());
+            case CERTIFICATE -> bytes(((Message.CertificateMessage) message).certificate());
+            case EVIDENCE -> bytes(((Message.EvidenceMessage) message).evidence());
+            case STATUS -> bytes(((Message.StatusMessage) message).status());
+            case VOTE, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, SNAPSHOT -> MESSAGE_BYTES;
+        };
     }
 
     private static long bytes(Status status) {

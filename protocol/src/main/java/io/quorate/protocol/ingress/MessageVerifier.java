@@ -59,42 +59,51 @@ final class MessageVerifier {
     }
 
     private Verdict<? extends Content> content(Message message, boolean known, EpochSets sets) {
-        if (message instanceof Message.VoteMessage cast) {
-            return vote(cast.vote(), known, sets);
-        }
-        if (message instanceof Message.ProposalMessage proposal) {
-            return proposal(proposal, known, sets);
-        }
-        if (message instanceof Message.CertificateMessage shown) {
-            return known
-                    ? unverified()
-                    : verifier.certificate(shown.certificate(), sets).map(Content.NewCertificate::new);
-        }
+        return switch (message.kind()) {
+            case VOTE -> vote(((Message.VoteMessage) message).vote(), known, sets);
+            case PROPOSAL -> proposal((Message.ProposalMessage) message, known, sets);
+            case CERTIFICATE -> certificate(((Message.CertificateMessage) message).certificate(), known, sets);
+            case BLOCK_RESPONSE -> block((Message.BlockResponse) message, known, sets);
+            case EVIDENCE -> evidence(((Message.EvidenceMessage) message).evidence(), known, sets);
+            case HISTORY_REQUEST -> {
+                Message.HistoryRequest request = (Message.HistoryRequest) message;
+                yield verifier.historyRequest(request, sets).map(valid -> new Content.HistoryRequested(request));
+            }
+            case HISTORY_RESPONSE -> {
+                Message.HistoryResponse response = (Message.HistoryResponse) message;
+                yield verifier.historyResponse(response, sets).map(valid -> new Content.HistoryAnswered(response));
+            }
+            case STATUS -> unverified(new Content.PeerStatus(((Message.StatusMessage) message).status()));
+            case VOTE_REQUEST -> unverified(new Content.VotesRequested(((Message.VoteRequest) message).round()));
+            case BLOCK_REQUEST -> unverified(new Content.BlockRequested((Message.BlockRequest) message));
+            case RANGE_REQUEST -> unverified(new Content.RangeRequested((Message.RangeRequest) message));
+            // Transactions belong to TransactionAdmission, and snapshot messages to Ingress.snapshot.
+            case TRANSACTIONS, SNAPSHOT -> unverified(new Content.Ignored());
+        };
+    }
 
-        if (message instanceof Message.BlockResponse response) {
-            return certificate(response.finalization().filter(any -> !known), sets)
-                    .then(finalization -> verifier.block(response.block(), sets)
-                            .map(block -> new Content.NewBlock(block, finalization.value())));
-        }
-        if (message instanceof Message.EvidenceMessage accusation) {
-            Evidence evidence = accusation.evidence();
-            return known && evidence.votes().stream().noneMatch(vote -> isOwn(vote, sets))
-                    ? unverified()
-                    : verifier.evidence(evidence, sets).map(Content.NewEvidence::new);
-        }
-        if (message instanceof Message.HistoryRequest request) {
-            return verifier.historyRequest(request, sets).map(valid -> new Content.Unverified());
-        }
-        if (message instanceof Message.HistoryResponse response) {
-            return verifier.historyResponse(response, sets).map(valid -> new Content.Unverified());
-        }
-        return unverified();
+    private Verdict<Content> certificate(Certificate certificate, boolean known, EpochSets sets) {
+        return known
+                ? unverified(new Content.KnownCertificate(certificate))
+                : verifier.certificate(certificate, sets).map(Content.NewCertificate::new);
+    }
+
+    private Verdict<Content> block(Message.BlockResponse response, boolean known, EpochSets sets) {
+        return attached(response.finalization().filter(any -> !known), sets)
+                .then(finalization -> verifier.block(response.block(), sets)
+                        .map(block -> new Content.NewBlock(block, finalization.value())));
+    }
+
+    private Verdict<Content> evidence(Evidence evidence, boolean known, EpochSets sets) {
+        return known && evidence.votes().stream().noneMatch(vote -> isOwn(vote, sets))
+                ? unverified(new Content.KnownEvidence(evidence))
+                : verifier.evidence(evidence, sets).map(Content.NewEvidence::new);
     }
 
     private Verdict<Content> vote(Vote vote, boolean known, EpochSets sets) {
         if ((known || quorums.trySkip(vote)) && !isOwn(vote, sets)) {
             // A vote for a certified subject is only a heartbeat of its author.
-            return known ? unverified() : new Verdict.Accepted<>(Verified.trusted(new Content.SurplusVote(vote)));
+            return unverified(known ? new Content.KnownVote(vote) : new Content.SurplusVote(vote));
         }
         return verifier.vote(vote, sets).map(verified -> {
             quorums.add(vote, sets);
@@ -102,8 +111,8 @@ final class MessageVerifier {
         });
     }
 
-    private static Verdict<Content> unverified() {
-        return new Verdict.Accepted<>(Verified.trusted(new Content.Unverified()));
+    private static Verdict<Content> unverified(Content content) {
+        return new Verdict.Accepted<>(Verified.trusted(content));
     }
 
     /** Whether a vote is of the own key. Such votes are always verified: see consensus.md, Persist before send. */
@@ -127,11 +136,11 @@ final class MessageVerifier {
                         "a proposal of validator " + proposal.vote().validator() + ", who does not lead round "
                                 + proposal.round());
             case SKIP_BODY ->
-                certificate(entry, sets)
+                attached(entry, sets)
                         .then(checked -> verifier.vote(proposal.vote(), sets)
                                 .map(vote -> new Content.ProposalVote(vote, checked.value())));
             case VERIFY_ALL ->
-                certificate(entry, sets)
+                attached(entry, sets)
                         .then(checked -> verifier.proposal(proposal, sets).map(verified -> {
                             proposals.verified(proposal);
                             quorums.add(proposal.vote(), sets);
@@ -140,7 +149,7 @@ final class MessageVerifier {
         };
     }
 
-    private Verdict<Optional<Verified<Certificate>>> certificate(Optional<Certificate> certificate, EpochSets sets) {
+    private Verdict<Optional<Verified<Certificate>>> attached(Optional<Certificate> certificate, EpochSets sets) {
         return certificate
                 .map(present -> verifier.certificate(present, sets).map(Optional::of))
                 .orElseGet(() -> new Verdict.Accepted<>(Verified.trusted(Optional.empty())));

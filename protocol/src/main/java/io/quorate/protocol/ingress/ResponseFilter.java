@@ -38,13 +38,22 @@ public final class ResponseFilter implements Network {
 
     /** Whether to process a received message. Each request admits its response once. */
     public boolean admit(PeerId from, Message message) {
-        if (message instanceof Message.BlockResponse response) {
-            return takeBlock(from, response);
-        }
-        if (message instanceof Message.SnapshotMessage snapshot && !SnapshotContent.expectsReply(snapshot.content())) {
-            return takeSnapshotReply(from);
-        }
-        return true;
+        return switch (message.kind()) {
+            case BLOCK_RESPONSE -> takeBlock(from, (Message.BlockResponse) message);
+            case SNAPSHOT ->
+                SnapshotContent.expectsReply(((Message.SnapshotMessage) message).content()) || takeSnapshotReply(from);
+            case PROPOSAL,
+                    VOTE,
+                    CERTIFICATE,
+                    TRANSACTIONS,
+                    STATUS,
+                    VOTE_REQUEST,
+                    BLOCK_REQUEST,
+                    RANGE_REQUEST,
+                    EVIDENCE,
+                    HISTORY_REQUEST,
+                    HISTORY_RESPONSE -> true;
+        };
     }
 
     private synchronized boolean takeBlock(PeerId from, Message.BlockResponse response) {

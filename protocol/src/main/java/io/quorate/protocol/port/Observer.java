@@ -5,8 +5,10 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -41,6 +43,12 @@ public interface Observer {
 
     /** A certificate was formed or received. */
     default void certified(Certificate certificate) {}
+
+    /** A view was nullified. Views that the replica only passes while it catches up are not reported. */
+    default void nullified(Round round, ValidatorIndex leader, NullifyReason reason) {}
+
+    /** This validator has begun or stopped to sign, or waits for something else or for another time before it signs. */
+    default void signingChanged(SigningChange change) {}
 
     /** This replica refused to sign a vote, since it would contradict an earlier one. */
     default void refused(Subject subject, Rejection rejection) {}

@@ -4,36 +4,118 @@ import io.quorate.protocol.types.Round;
 
 /** A timer, by its purpose. */
 public sealed interface Timer {
+    /** Calls the method of the visitor for this kind of timer. */
+    void accept(Visitor visitor);
+
+    /** Handles each kind of timer. A new kind does not compile until every visitor handles it. */
+    interface Visitor {
+        void onRound(OfRound timer);
+
+        void onRelay();
+
+        void onFetch();
+
+        void onContinue();
+
+        void onTick();
+    }
+
+    /** Handles each kind of timer that belongs to a round. */
+    interface RoundVisitor {
+        void onLeader();
+
+        void onViewEnd();
+
+        void onIdle();
+
+        void onRepeat();
+
+        void onRecheck();
+    }
+
     /** A timer of a round. It is ignored if the replica is in another round when it fires. */
     sealed interface OfRound extends Timer {
         /** The round for which it was armed. */
         Round round();
+
+        /** Calls the method of the visitor for this kind of timer. */
+        void accept(RoundVisitor visitor);
+
+        @Override
+        default void accept(Visitor visitor) {
+            visitor.onRound(this);
+        }
     }
 
     /** The timeout for the leader's proposal. */
-    record Leader(Round round) implements OfRound {}
+    record Leader(Round round) implements OfRound {
+        @Override
+        public void accept(RoundVisitor visitor) {
+            visitor.onLeader();
+        }
+    }
 
     /** The timeout of the round. */
-    record ViewEnd(Round round) implements OfRound {}
+    record ViewEnd(Round round) implements OfRound {
+        @Override
+        public void accept(RoundVisitor visitor) {
+            visitor.onViewEnd();
+        }
+    }
 
     /** The block interval is over: the leader proposes even an empty block. */
-    record Idle(Round round) implements OfRound {}
+    record Idle(Round round) implements OfRound {
+        @Override
+        public void accept(RoundVisitor visitor) {
+            visitor.onIdle();
+        }
+    }
 
     /** Time to repeat this replica's messages of the round. */
-    record Repeat(Round round) implements OfRound {}
+    record Repeat(Round round) implements OfRound {
+        @Override
+        public void accept(RoundVisitor visitor) {
+            visitor.onRepeat();
+        }
+    }
 
     /** Time to check a proposal again whose block time was ahead of the clock. */
-    record Recheck(Round round) implements OfRound {}
+    record Recheck(Round round) implements OfRound {
+        @Override
+        public void accept(RoundVisitor visitor) {
+            visitor.onRecheck();
+        }
+    }
 
     /** Time to forward certificates and proposals to peers that may lack them. */
-    record Relay() implements Timer {}
+    record Relay() implements Timer {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onRelay();
+        }
+    }
 
     /** Time to request missing blocks and certificates again. */
-    record Fetch() implements Timer {}
+    record Fetch() implements Timer {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onFetch();
+        }
+    }
 
     /** Armed without delay when there are more final blocks than one step may commit. */
-    record Continue() implements Timer {}
+    record Continue() implements Timer {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onContinue();
+        }
+    }
 
     /** The regular tick: sends the status, and runs all periodic checks. */
-    record Tick() implements Timer {}
+    record Tick() implements Timer {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onTick();
+        }
+    }
 }

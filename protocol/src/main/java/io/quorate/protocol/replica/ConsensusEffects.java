@@ -23,11 +23,13 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Receipt.Step;
@@ -98,6 +100,7 @@ final class ConsensusEffects implements Effects {
 
     ConsensusEffects(
             ReplicaPorts replicaPorts,
+            SigningJournal journal,
             EpochSigner signer,
             Genesis genesis,
             EpochRules rules,
@@ -112,11 +115,11 @@ final class ConsensusEffects implements Effects {
             Supplier<ConsensusState> state) {
         this.replicaPorts = replicaPorts;
         this.observer = replicaPorts.observer();
-        this.journal = replicaPorts.journal();
+        this.journal = journal;
         this.genesis = genesis;
         this.rules = rules;
         this.signer = signer;
-        this.voteSigner = new VoteSigner(signer, replicaPorts.journal(), safetyRules);
+        this.voteSigner = new VoteSigner(signer, journal, safetyRules);
         this.outbox = outbox;
         this.peers = peers;
         this.relay = relay;
@@ -265,7 +268,13 @@ final class ConsensusEffects implements Effects {
             return false;
         }
         Optional<Rejection> rejection =
-                voteSigner.sign(new SigningRequest.OfVote(key.get(), subject, proposed), self.get(), use);
+                voteSigner.sign(new SigningRequest.OfVote(key.get(), subject, proposed), self.get(), vote -> {
+                    CoreInvariant.OWN_VOTE_IS_JOURNALED.require(
+                            safetyRules.find(subject).isPresent()
+                                    || !subject.round().isAfter(safetyRules.floor()),
+                            subject);
+                    use.accept(vote);
+                });
         rejection.ifPresent(reason -> observer.refused(subject, reason));
         return rejection.isEmpty();
     }
@@ -474,6 +483,11 @@ final class ConsensusEffects implements Effects {
     @Override
     public void invalid(Proposal proposal, Rejection rejection) {
         observer.invalid(proposal.round(), proposal.vote().validator(), proposal.block(), rejection);
+    }
+
+    @Override
+    public void nullified(Round round, ValidatorIndex leader, NullifyReason reason) {
+        observer.nullified(round, leader, reason);
     }
 
     @Override

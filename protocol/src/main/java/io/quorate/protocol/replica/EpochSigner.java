@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -24,7 +23,7 @@ import java.util.function.Predicate;
  *
  * <p>Bounded: the caller expires votes below the window of views, and one history message waits for each validator.
  */
-final class EpochSigner implements Function<ValidatorSet, Optional<PublicKey>> {
+final class EpochSigner {
     /** A request is repeated each second: it may have been lost, or refused for a reason that ends. */
     private static final int RETRY_TICKS = 4;
 
@@ -57,8 +56,7 @@ final class EpochSigner implements Function<ValidatorSet, Optional<PublicKey>> {
     }
 
     /** Chooses the key for an epoch with this set. Answers for the epoch before are ignored from now on. */
-    @Override
-    public Optional<PublicKey> apply(ValidatorSet set) {
+    Optional<PublicKey> chooseKey(ValidatorSet set) {
         pending.clear();
         key = keys.in(set);
         local = key.flatMap(keys::local);

@@ -36,6 +36,7 @@ final class EvidenceGossip {
 
     private final ChainId chain;
     private final ReplicaPorts replicaPorts;
+    private final SigningJournal journal;
     private final Outbox outbox;
     private final Peers peers;
     private final Forwarder forwarder;
@@ -53,12 +54,14 @@ final class EvidenceGossip {
     EvidenceGossip(
             ChainId chain,
             ReplicaPorts replicaPorts,
+            SigningJournal journal,
             Outbox outbox,
             Peers peers,
             Forwarder forwarder,
             TransactionPool transactions) {
         this.chain = chain;
         this.replicaPorts = replicaPorts;
+        this.journal = journal;
         this.outbox = outbox;
         this.peers = peers;
         this.forwarder = forwarder;
@@ -81,7 +84,7 @@ final class EvidenceGossip {
         if (evidence.round().isAfter(state.round()) || isUseless(evidence, state) || !pool.add(evidence)) {
             return false;
         }
-        replicaPorts.journal().append(new SigningJournal.Entry.Accused(evidence));
+        journal.append(new SigningJournal.Entry.Accused(evidence));
         from.ifPresent(peer -> onRepeated(peer, evidence));
         gossip(evidence);
         outbox.afterSync(() -> {

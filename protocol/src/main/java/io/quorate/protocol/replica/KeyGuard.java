@@ -13,6 +13,7 @@ import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerReply;
+import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Subject;
@@ -79,7 +80,7 @@ final class KeyGuard {
     /** Restores from the journal that another node signed with this key in an epoch. */
     void restoreSilence(Epoch epoch) {
         effects.restoreSilence(epoch);
-        startup.restoreSilence(epoch);
+        startup.silence(epoch, SigningChange.Reason.SILENCE_RESTORED);
     }
 
     /** Called at the start; {@code hasSigningHistory} says whether the journal held any votes. */
@@ -92,7 +93,13 @@ final class KeyGuard {
 
     /** Lets consensus vote as soon as enough validators have answered. */
     void trySigning(BlockTime now) {
-        if (startup.tryBegin(consensus.state(), now)) {
+        boolean begins = startup.advance(consensus.state(), now);
+        if (consensus.state().self().isPresent()) {
+            startup.takeChange(consensus.state())
+                    .ifPresent(change ->
+                            outbox.afterStep(() -> replicaPorts.observer().signingChanged(change)));
+        }
+        if (begins) {
             consensus.resumeVoting(startup.uncertainUpTo());
         }
     }
@@ -111,7 +118,7 @@ final class KeyGuard {
 
     /** Called when a validator connects. Even if this replica signs already, only it may know an earlier vote. */
     void onConnected(PeerId peer, PublicKey validator) {
-        if (!startup.hasAnswered(validator)) {
+        if (!startup.answers().hasAnswered(validator)) {
             request(request -> outbox.send(peer, request));
         }
     }
@@ -120,7 +127,7 @@ final class KeyGuard {
     private void request(Consumer<Message> send) {
         epochSigner
                 .key()
-                .map(startup::query)
+                .map(startup.answers()::query)
                 .ifPresent(query -> epochSigner.sign(
                         new SigningRequest.OfQuery(query),
                         signature -> send.accept(new Message.HistoryRequest(query, signature))));
@@ -157,7 +164,7 @@ final class KeyGuard {
         if (isOwn(vote) && effects.adopt(vote)) {
             consensus.adopt(vote);
             startup.onUnknownVote();
-            if (vote.subject().kind() != VoteKind.NULLIFY && startup.state() != SigningState.ASKING) {
+            if (vote.subject().kind() != VoteKind.NULLIFY && !startup.isAsking()) {
                 if (unexplainedVotes.size() == MAX_UNEXPLAINED) {
                     unexplainedVotes.removeFirst();
                 }
@@ -193,7 +200,7 @@ final class KeyGuard {
     private void silence(Epoch epoch, String proof) {
         // consensus.md, Signers: nodes that share a signer take turns with its key
         if (startup.state() != SigningState.SILENCED && !epochSigner.isRemote()) {
-            startup.silence(epoch);
+            startup.silence(epoch, SigningChange.Reason.DOPPELGANGER_FOUND);
             effects.recordSilence(epoch);
             consensus.stopVoting();
             outbox.afterSync(() -> replicaPorts.observer().silenced(epoch, proof));
@@ -230,7 +237,7 @@ final class KeyGuard {
         Optional<PublicKey> own = epochSigner.key();
         if (!own.equals(Optional.of(answer.query().validator()))) {
             histories.onResponse(from, response, set());
-        } else if (startup.hasAsked(answer.query())) {
+        } else if (startup.answers().hasAsked(answer.query())) {
             if (own.equals(Optional.of(answer.responder()))) {
                 // This replica may be behind, so use the later epoch of the two.
                 Epoch here = consensus.state().round().epoch();

@@ -1,6 +1,7 @@
 package io.quorate.protocol.replica;
 
 import io.quorate.protocol.port.Network;
+import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
@@ -13,10 +14,12 @@ import java.util.List;
  */
 final class Outbox implements Network {
     private final Network network;
+    private final CheckedJournal journal;
     private final List<Runnable> held = new ArrayList<>();
     private boolean needsSync;
 
-    Outbox(Network network) {
+    Outbox(Network network, CheckedJournal journal) {
+        this.journal = journal;
         this.network = network;
     }
 
@@ -65,6 +68,8 @@ final class Outbox implements Network {
 
     /** Sends all messages and runs all actions, in order. */
     void release() {
+        CoreInvariant.NOTHING_IS_SENT_UNSYNCED.require(
+                needsSync ? journal.isSynced() : journal.isSyncedExceptFinalizations(), "at the end of a step");
         needsSync = false;
         if (!held.isEmpty()) {
             List<Runnable> now = List.copyOf(held);

@@ -24,7 +24,7 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
-import io.quorate.protocol.port.SigningJournal;
+import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
@@ -48,8 +48,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * One replica: combines consensus, gossip and mempool into one deterministic state machine.
@@ -58,8 +56,10 @@ import java.util.function.Supplier;
  * sent. An exception in a step is fatal: the replica must not be used any more.
  */
 public final class Replica implements Ingress.Knowledge {
-    private static final Duration TICK = Duration.ofMillis(250);
-    private static final int TICKS_PER_SECOND = 4;
+    /** The interval of all periodic work. The parts of a replica have no clock, and count ticks instead. */
+    static final Duration TICK = Duration.ofMillis(250);
+
+    static final int TICKS_PER_SECOND = 4;
     private static final int STANDSTILL_TICKS = 10 * TICKS_PER_SECOND;
 
     /**
@@ -74,6 +74,7 @@ public final class Replica implements Ingress.Knowledge {
     private final ReplicaPorts replicaPorts;
     private final Verifier verifier;
     private final SentBlocks sentBlocks;
+    private final CheckedJournal journal;
     private final Outbox outbox;
     private final Peers peers = new Peers();
     private final Relay relay;
@@ -104,7 +105,8 @@ public final class Replica implements Ingress.Knowledge {
         this.replicaPorts = replicaPorts;
         this.verifier = verifier;
         this.sentBlocks = new SentBlocks(replicaPorts.network(), () -> now, this::delta);
-        this.outbox = new Outbox(sentBlocks);
+        this.journal = new CheckedJournal(replicaPorts.journal());
+        this.outbox = new Outbox(sentBlocks, journal);
         if (replicaPorts.store().head().isEmpty()) {
             if (config.genesis().restart().isPresent()) {
                 throw new IllegalStateException("the store lacks the state that the restarted chain begins with");
@@ -117,7 +119,8 @@ public final class Replica implements Ingress.Knowledge {
         this.halt = new Halt(config.haltHeight());
         Duration delta = rules.parameters().delta();
         this.relay = new Relay(peers, outbox, replicaPorts.timers(), delta);
-        this.fetcher = new Fetcher(peers, new IsValidator(this), outbox, replicaPorts.timers(), delta);
+        this.fetcher = new Fetcher(
+                peers, peer -> peers.validator(peer, set()).isPresent(), outbox, replicaPorts.timers(), delta);
         this.statusGossip = new StatusGossip(peers);
         this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
         this.catchUp = new CatchUp(
@@ -133,9 +136,10 @@ public final class Replica implements Ingress.Knowledge {
         this.forwarder = new Forwarder(peers, outbox);
         this.pool = new TransactionPool(config.mempool(), replicaPorts, signer, forwarder, peers);
         this.evidenceGossip =
-                new EvidenceGossip(config.genesis().chain(), replicaPorts, outbox, peers, forwarder, pool);
+                new EvidenceGossip(config.genesis().chain(), replicaPorts, journal, outbox, peers, forwarder, pool);
         this.effects = new ConsensusEffects(
                 replicaPorts,
+                journal,
                 signer,
                 config.genesis(),
                 rules,
@@ -147,13 +151,13 @@ public final class Replica implements Ingress.Knowledge {
                 evidenceGossip,
                 sets,
                 finalization,
-                new CurrentState(this));
+                this::state);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
                 effects,
                 replicaPorts.application(),
                 replicaPorts.store().state(),
-                signer,
+                signer::chooseKey,
                 head.epoch(),
                 head.block(),
                 finalization);
@@ -185,11 +189,11 @@ public final class Replica implements Ingress.Knowledge {
         // consensus.md, Persist before send: a process that was killed may have left commits that were never
         // synced, and the first vote may rest on the last of them.
         replicaPorts.store().sync();
-        replicaPorts.journal().recover(this::restore);
+        journal.recover(this::restore);
         effects.restored();
         boolean hasSigningHistory = !effects.hasSignedNothing();
         // Nothing at or below finality is signed.
-        effects.raiseFloor(consensus.state().finalized());
+        effects.raiseFloor(state().finalized());
         keyGuard.start(time, hasSigningHistory);
         consensus.start();
         keyGuard.trySigning(time);
@@ -197,31 +201,55 @@ public final class Replica implements Ingress.Knowledge {
         end();
     }
 
-    private void restore(SigningJournal.Entry entry) {
-        if (entry instanceof SigningJournal.Entry.Signed signed) {
-            effects.restore(signed.vote());
-            consensus.restore(signed.vote());
-        } else if (entry instanceof SigningJournal.Entry.Held held) {
-            effects.restore(held.certificate());
-            consensus.restore(held.certificate());
-        } else if (entry instanceof SigningJournal.Entry.Stored stored) {
-            consensus.restore(stored.block());
-        } else if (entry instanceof SigningJournal.Entry.Floor floor) {
-            effects.raiseFloor(floor.round());
-            restoreArchived(floor.round());
-        } else if (entry instanceof SigningJournal.Entry.Accused accused) {
-            evidenceGossip.restore(accused.evidence());
-        } else if (entry instanceof SigningJournal.Entry.Silenced silenced) {
-            keyGuard.restoreSilence(silenced.epoch());
-        } else if (entry instanceof SigningJournal.Entry.Resumed resumed) {
-            effects.resume(resumed.round());
+    private void restore(Entry entry) {
+        entry.accept(new JournalRestorer());
+    }
+
+    /** Gives each entry of the journal back to the parts that held it before the restart. */
+    private final class JournalRestorer implements Entry.Visitor {
+        @Override
+        public void onSigned(Entry.Signed entry) {
+            effects.restore(entry.vote());
+            consensus.restore(entry.vote());
+        }
+
+        @Override
+        public void onHeld(Entry.Held entry) {
+            effects.restore(entry.certificate());
+            consensus.restore(entry.certificate());
+        }
+
+        @Override
+        public void onStored(Entry.Stored entry) {
+            consensus.restore(entry.block());
+        }
+
+        @Override
+        public void onAccused(Entry.Accused entry) {
+            evidenceGossip.restore(entry.evidence());
+        }
+
+        @Override
+        public void onSilenced(Entry.Silenced entry) {
+            keyGuard.restoreSilence(entry.epoch());
+        }
+
+        @Override
+        public void onResumed(Entry.Resumed entry) {
+            effects.resume(entry.round());
+        }
+
+        @Override
+        public void onFloor(Entry.Floor entry) {
+            effects.raiseFloor(entry.round());
+            restoreArchived(entry.round());
         }
     }
 
     /** Restores what the store keeps for the journal: the certificates from finality to the floor, and empty blocks. */
     private void restoreArchived(Round floor) {
         // consensus.md, Persist before send
-        Round from = consensus.state().finalized();
+        Round from = state().finalized();
         boolean more = floor.isAfter(from);
         while (more) {
             List<Certificate> page = replicaPorts.store().certificates(from, ARCHIVE_PAGE).stream()
@@ -244,90 +272,176 @@ public final class Replica implements Ingress.Knowledge {
      */
     public void step(BlockTime time, Consumer<Consumer<Input>> inputs) {
         begin(time);
-        inputs.accept(this::handle);
+        InputRouter router = new InputRouter();
+        inputs.accept(input -> input.accept(router));
         end();
     }
 
-    private void handle(Input input) {
-        if (!effects.rules().isSupported() && !isServed(input)) {
-            return;
+    /** Passes each input of a step to the part that handles it. */
+    private final class InputRouter implements Input.Visitor {
+        @Override
+        public void onReceived(Input.Received input) {
+            if (effects.rules().isSupported() || isHandledWithoutUpgrade(input.message())) {
+                input.content().accept(new MessageRouter(input));
+            }
         }
-        if (input instanceof Input.Received received) {
-            onMessage(received.from(), received);
-        } else if (input instanceof Input.Fired fired) {
-            onTimer(fired.timer());
-        } else if (input instanceof Input.Signed signed) {
-            signer.onSigned(signed.request(), signed.signature());
+
+        @Override
+        public void onInvalidMessage(Input.InvalidMessage input) {
+            // A node that lacks an upgrade cannot tell what is valid, so it blames nobody.
+            if (effects.rules().isSupported()) {
+                outbox.penalize(input.from(), input.peerFault(), input.reason());
+            }
+        }
+
+        @Override
+        public void onFired(Input.Fired input) {
+            input.timer().accept(new TimerRouter());
+        }
+
+        @Override
+        public void onSigned(Input.Signed input) {
+            signer.onSigned(input.request(), input.signature());
             consensus.onSigned();
-        } else if (input instanceof Input.SignerOpened opened) {
-            keyGuard.onSignerOpened(opened.keys());
-        } else if (input instanceof Input.Submitted submitted) {
-            onSubmitted(submitted.transactions());
-        } else if (input instanceof Input.InvalidMessage rejected) {
-            outbox.penalize(rejected.from(), rejected.peerFault(), rejected.reason());
-        } else if (input instanceof Input.Connected connected) {
-            onConnected(connected.peer(), connected.validator());
-        } else if (input instanceof Input.Disconnected disconnected) {
-            onDisconnected(disconnected.peer());
+        }
+
+        @Override
+        public void onSignerOpened(Input.SignerOpened input) {
+            keyGuard.onSignerOpened(input.keys());
+        }
+
+        @Override
+        public void onSubmitted(Input.Submitted input) {
+            addFromClients(input.transactions());
+        }
+
+        @Override
+        public void onConnected(Input.Connected input) {
+            addPeer(input.peer(), input.validator());
+        }
+
+        @Override
+        public void onDisconnected(Input.Disconnected input) {
+            removePeer(input.peer());
         }
     }
 
     /**
-     * Whether an input is handled in an epoch whose rules this node lacks. It cannot tell what is valid there, so it
-     * neither uses such messages nor blames anybody for them. See consensus.md, Parameters and upgrades.
+     * Returns whether a message is handled in an epoch that needs an upgrade which this node lacks. Such a node cannot
+     * judge votes, blocks or transactions, but it can still serve what it has. See consensus.md, Parameters and upgrades.
      */
-    private static boolean isServed(Input input) {
-        if (input instanceof Input.Received received) {
-            Message message = received.message();
-            return message instanceof Message.StatusMessage
-                    || message instanceof Message.VoteRequest
-                    || message instanceof Message.BlockRequest
-                    || message instanceof Message.RangeRequest
-                    || message instanceof Message.HistoryRequest
-                    || message instanceof Message.HistoryResponse;
-        }
-        return !(input instanceof Input.InvalidMessage);
+    private static boolean isHandledWithoutUpgrade(Message message) {
+        return switch (message.kind()) {
+            case STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, HISTORY_REQUEST, HISTORY_RESPONSE -> true;
+            case PROPOSAL, VOTE, CERTIFICATE, TRANSACTIONS, BLOCK_RESPONSE, EVIDENCE, SNAPSHOT -> false;
+        };
     }
 
-    private void onMessage(PeerId from, Input.Received received) {
-        Message message = received.message();
-        if (received.content() instanceof Content.NewVote fresh) {
-            onVote(from, fresh.vote());
-        } else if (received.content() instanceof Content.SurplusVote surplus) {
-            onSurplusVote(from, surplus.vote());
-        } else if (received.content() instanceof Content.NewProposal fresh) {
-            onEntry(received, fresh.entry());
-            onProposal(from, fresh.proposal());
-        } else if (received.content() instanceof Content.ProposalVote fresh) {
-            onEntry(received, fresh.entry());
-            onVote(from, fresh.vote());
-        } else if (received.content() instanceof Content.NewCertificate fresh) {
-            onUnsolicitedCertificate(from, fresh.certificate());
-        } else if (received.content() instanceof Content.NewTransactions fresh) {
-            onTransactions(from, ((Message.TransactionsMessage) message).round(), fresh.transactions());
-        } else if (received.content() instanceof Content.NewBlock fresh) {
-            onBlockResponse(from, fresh.block(), fresh.finalization(), ((Message.BlockResponse) message).byId());
-        } else if (received.content() instanceof Content.NewEvidence fresh) {
-            onEvidence(from, fresh.evidence());
-        } else if (message instanceof Message.VoteMessage cast) {
-            onKnownVote(from, cast.vote());
-        } else if (message instanceof Message.CertificateMessage certificateMessage) {
-            onKnownCertificate(from, certificateMessage.certificate());
-        } else if (message instanceof Message.EvidenceMessage accusation) {
-            onKnownEvidence(from, accusation.evidence());
-        } else if (message instanceof Message.StatusMessage statusMessage) {
-            onStatus(from, statusMessage.status());
-        } else if (message instanceof Message.VoteRequest request) {
-            requests.onVoteRequest(from, request.round());
-        } else if (message instanceof Message.BlockRequest request) {
-            requests.onBlockRequest(from, request);
-        } else if (message instanceof Message.RangeRequest request) {
-            requests.onRangeRequest(from, request);
-        } else if (message instanceof Message.HistoryRequest request) {
-            keyGuard.onRequest(from, request);
-        } else if (message instanceof Message.HistoryResponse response) {
-            keyGuard.onResponse(from, response, now);
+    /** Passes what ingress made of one peer's message to the part that handles it. */
+    private final class MessageRouter implements Content.ContentVisitor {
+        private final Input.Received received;
+        private final PeerId from;
+
+        MessageRouter(Input.Received received) {
+            this.received = received;
+            this.from = received.from();
         }
+
+        @Override
+        public void onNewVote(Content.NewVote content) {
+            onVote(from, content.vote());
+        }
+
+        @Override
+        public void onSurplusVote(Content.SurplusVote content) {
+            verifyUnlessCertified(from, content.vote());
+        }
+
+        @Override
+        public void onKnownVote(Content.KnownVote content) {
+            onLateVote(from, content.vote());
+        }
+
+        @Override
+        public void onNewProposal(Content.NewProposal content) {
+            onEntry(received, content.entry());
+            onProposal(from, content.proposal());
+        }
+
+        @Override
+        public void onProposalVote(Content.ProposalVote content) {
+            onEntry(received, content.entry());
+            onVote(from, content.vote());
+        }
+
+        @Override
+        public void onNewCertificate(Content.NewCertificate content) {
+            onUnsolicitedCertificate(from, content.certificate());
+        }
+
+        @Override
+        public void onKnownCertificate(Content.KnownCertificate content) {
+            onRepeatedCertificate(from, content.certificate());
+        }
+
+        @Override
+        public void onNewTransactions(Content.NewTransactions content) {
+            onTransactions(from, ((Message.TransactionsMessage) received.message()).round(), content.transactions());
+        }
+
+        @Override
+        public void onNewBlock(Content.NewBlock content) {
+            boolean byId = ((Message.BlockResponse) received.message()).byId();
+            onBlockResponse(from, content.block(), content.finalization(), byId);
+        }
+
+        @Override
+        public void onNewEvidence(Content.NewEvidence content) {
+            onEvidence(from, content.evidence());
+        }
+
+        @Override
+        public void onKnownEvidence(Content.KnownEvidence content) {
+            onRepeatedEvidence(from, content.evidence());
+        }
+
+        @Override
+        public void onPeerStatus(Content.PeerStatus content) {
+            onStatus(from, content.status());
+        }
+
+        @Override
+        public void onVotesRequested(Content.VotesRequested content) {
+            requests.onVoteRequest(from, content.round());
+        }
+
+        @Override
+        public void onBlockRequested(Content.BlockRequested content) {
+            requests.onBlockRequest(from, content.request());
+        }
+
+        @Override
+        public void onRangeRequested(Content.RangeRequested content) {
+            requests.onRangeRequest(from, content.request());
+        }
+
+        @Override
+        public void onHistoryRequested(Content.HistoryRequested content) {
+            keyGuard.onRequest(from, content.request());
+        }
+
+        @Override
+        public void onHistoryAnswered(Content.HistoryAnswered content) {
+            keyGuard.onResponse(from, content.response(), now);
+        }
+
+        @Override
+        public void onSnapshot(Content.Snapshot content) {
+            // Snapshots are served and fetched by the state machines of the package sync.
+        }
+
+        @Override
+        public void onIgnored(Content.Ignored content) {}
     }
 
     private void begin(BlockTime time) {
@@ -340,14 +454,14 @@ public final class Replica implements Ingress.Knowledge {
         sendStatusToNewPeers();
         // consensus.md, Admission: the votes of a step leave before anything is prepared for forwarding
         release();
-        pool.flush(consensus.state(), consensus.awaitsProposal());
+        pool.flush(state(), consensus.awaitsProposal());
         forwarder.flush(now, pool::isPending);
         release();
     }
 
     private void release() {
         if (outbox.needsSync()) {
-            effects.sync(consensus.state());
+            effects.sync(state());
         }
         outbox.release();
     }
@@ -355,7 +469,7 @@ public final class Replica implements Ingress.Knowledge {
     /** Sends the status to peers that connected in this step. At the end of the step it covers all of them. */
     private void sendStatusToNewPeers() {
         if (!newPeers.isEmpty()) {
-            Message status = new Message.StatusMessage(statusGossip.of(consensus.state(), consensus.dissent()));
+            Message status = new Message.StatusMessage(statusGossip.of(state(), consensus.dissent()));
             newPeers.forEach(peer -> outbox.send(peer, status));
             newPeers.clear();
         }
@@ -364,7 +478,7 @@ public final class Replica implements Ingress.Knowledge {
     // ---- peers
 
     /** Called when a peer connects; {@code validator} is the consensus key that it proved to hold, if any. */
-    private void onConnected(PeerId peer, Optional<PublicKey> validator) {
+    private void addPeer(PeerId peer, Optional<PublicKey> validator) {
         peers.connected(peer, validator);
         newPeers.add(peer);
         evidenceGossip.onConnected(peer);
@@ -372,7 +486,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /** Called when a peer disconnects. */
-    private void onDisconnected(PeerId peer) {
+    private void removePeer(PeerId peer) {
         peers.disconnected(peer);
         evidenceGossip.onDisconnected(peer);
 
@@ -391,7 +505,7 @@ public final class Replica implements Ingress.Knowledge {
         ((Message.ProposalMessage) proposal.message())
                 .entry()
                 .filter(any -> proposal.known())
-                .ifPresent(entry -> onKnownCertificate(proposal.from(), entry));
+                .ifPresent(entry -> onRepeatedCertificate(proposal.from(), entry));
         verified.ifPresent(entry -> onUnsolicitedCertificate(proposal.from(), entry));
     }
 
@@ -440,10 +554,11 @@ public final class Replica implements Ingress.Knowledge {
      * The vote is verified only if it contradicts a held one, or if this replica or others may otherwise consider its
      * author silent.
      */
-    private void onKnownVote(PeerId from, Vote vote) {
+    private void onLateVote(PeerId from, Vote vote) {
         boolean byAuthor = isAuthor(from, vote);
-        if (consensus.onUnverifiedVote(vote, byAuthor, new VoteCheck(this, vote)) || isNeeded(vote, byAuthor)) {
-            handle(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
+        if (consensus.onUnverifiedVote(vote, byAuthor, () -> verifier.vote(vote, epochSets()))
+                || isNeeded(vote, byAuthor)) {
+            useIfValid(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
             return;
         }
         peers.validator(from, set()).filter(vote.validator()::equals).ifPresent(author -> {
@@ -456,15 +571,15 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /** An unverified vote that the ingress expected to come after its quorum. If it does not, it is needed after all. */
-    private void onSurplusVote(PeerId from, Vote vote) {
+    private void verifyUnlessCertified(PeerId from, Vote vote) {
         if (holds(vote.subject())) {
-            onKnownVote(from, vote);
+            onLateVote(from, vote);
         } else {
-            handle(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
+            useIfValid(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
         }
     }
 
-    private <T> void handle(PeerId from, Verdict<T> verdict, Consumer<Verified<T>> effect) {
+    private <T> void useIfValid(PeerId from, Verdict<T> verdict, Consumer<Verified<T>> effect) {
         if (verdict instanceof Verdict.Accepted<T> accepted) {
             effect.accept(accepted.verified());
         } else if (verdict instanceof Verdict.Invalid<T> rejected) {
@@ -502,7 +617,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void forward(PeerId from, Vote vote, Message message) {
-        boolean own = consensus.state().self().equals(Optional.of(vote.validator()));
+        boolean own = state().self().equals(Optional.of(vote.validator()));
         // network.md, Gossip: forwarded to peers that are not directly connected to its author
         for (PeerId peer :
                 peers.notConnectedTo(vote.validator(), set(), vote.subject().round())) {
@@ -523,7 +638,7 @@ public final class Replica implements Ingress.Knowledge {
         if (!isSurplus(certificate.value())) {
             onCertificate(from, certificate);
         } else if (consensus.isNear(certificate.value().round())) {
-            consensus.state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
+            state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
         }
     }
 
@@ -536,8 +651,7 @@ public final class Replica implements Ingress.Knowledge {
     /** A vote of the own key is taken wherever this replica may still sign, so that it does not contradict it. */
     private boolean isSurplus(Vote vote) {
         Round round = vote.subject().round();
-        return isSurplus(round)
-                && !(consensus.isNear(round) && consensus.state().self().equals(Optional.of(vote.validator())));
+        return isSurplus(round) && !(consensus.isNear(round) && state().self().equals(Optional.of(vote.validator())));
     }
 
     private boolean isSurplus(Round round) {
@@ -547,18 +661,18 @@ public final class Replica implements Ingress.Knowledge {
 
     private void onCertificate(PeerId from, Verified<Certificate> certificate) {
         peers.recordHasCertificate(from, certificate.value().subject());
-        consensus.state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
+        state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
         consensus.onCertificate(certificate);
     }
 
     /** An unverified certificate that this replica holds already. The peer's copy may have other signers. */
-    private void onKnownCertificate(PeerId from, Certificate certificate) {
+    private void onRepeatedCertificate(PeerId from, Certificate certificate) {
         peers.recordHasCertificate(from, certificate.subject());
-        consensus.contradicting(certificate).forEach(vote -> onKnownVote(from, vote));
+        consensus.contradicting(certificate).forEach(vote -> onLateVote(from, vote));
         // consensus.md, Epoch proofs: valid votes are kept, so a message wastes one check at most
         for (Vote vote : consensus.missingFromProof(certificate)) {
             Verdict<Vote> verdict = verifier.vote(vote, epochSets());
-            handle(from, verdict, verified -> onVote(from, verified));
+            useIfValid(from, verdict, verified -> onVote(from, verified));
             if (!(verdict instanceof Verdict.Accepted<Vote>)) {
                 return;
             }
@@ -619,7 +733,7 @@ public final class Replica implements Ingress.Knowledge {
     /** Transactions from a peer. A round is given if they are passed to this replica as the leader of that round. */
     private void onTransactions(PeerId from, Optional<Round> round, List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
-            pool.add(transaction, Optional.of(from), consensus.state(), now);
+            pool.add(transaction, Optional.of(from), state(), now);
         }
         notifyPending();
         // consensus.md, Idle: counts even if every transaction is known or the pool is full
@@ -630,11 +744,10 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /** Transactions of clients. All are pooled before any is proposed. The observer is told which were accepted. */
-    private void onSubmitted(List<Verified<Transaction>> transactions) {
+    private void addFromClients(List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
-            Optional<Rejection> rejection = effects.rules()
-                    .unsupported()
-                    .or(() -> pool.add(transaction, Optional.empty(), consensus.state(), now));
+            Optional<Rejection> rejection =
+                    effects.rules().unsupported().or(() -> pool.add(transaction, Optional.empty(), state(), now));
             outbox.afterStep(
                     () -> replicaPorts.observer().submitted(transaction.value().id(), rejection));
         }
@@ -642,7 +755,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void notifyPending() {
-        if (consensus.reactsToPending() && pool.hasNew(consensus.state(), consensus::inFlight)) {
+        if (consensus.reactsToPending() && pool.hasNew(state(), consensus::inFlight)) {
             consensus.onPending();
         }
     }
@@ -656,7 +769,7 @@ public final class Replica implements Ingress.Knowledge {
 
     /** Verified evidence of misbehaviour. The votes and certificates in it are processed like others. */
     private void onEvidence(PeerId from, Verified<Evidence> evidence) {
-        if (!evidenceGossip.add(evidence.value(), Optional.of(from), consensus.state())) {
+        if (!evidenceGossip.add(evidence.value(), Optional.of(from), state())) {
             requests.chargeDuplicate(from);
         }
         if (evidence.value() instanceof Evidence.ConflictingVotes votes) {
@@ -672,7 +785,7 @@ public final class Replica implements Ingress.Knowledge {
      * Unverified evidence of an offence that was known when the message was received. It counts against the sender's
      * quota. It is verified only if the offence is not known any more.
      */
-    private void onKnownEvidence(PeerId from, Evidence evidence) {
+    private void onRepeatedEvidence(PeerId from, Evidence evidence) {
         if (!requests.tryChargeDuplicate(from)) {
             return;
         }
@@ -680,22 +793,37 @@ public final class Replica implements Ingress.Knowledge {
             evidenceGossip.onRepeated(from, evidence);
             return;
         }
-        handle(from, verifier.evidence(evidence, epochSets()), verified -> onEvidence(from, verified));
+        useIfValid(from, verifier.evidence(evidence, epochSets()), verified -> onEvidence(from, verified));
     }
 
     // ---- timers
 
-    /** Called when a timer fires. */
-    private void onTimer(Timer timer) {
-        if (timer instanceof Timer.Tick) {
-            onTick();
-        } else if (timer instanceof Timer.Relay) {
-            ConsensusState state = consensus.state();
-            relay.onTimer(set(), effects.newest(), (validator, subject) -> hasVoted(state, validator, subject));
-        } else if (timer instanceof Timer.Fetch) {
-            fetcher.onTimer();
-        } else {
+    /** Passes each timer that has fired to the part that armed it. */
+    private final class TimerRouter implements Timer.Visitor {
+        @Override
+        public void onRound(Timer.OfRound timer) {
             consensus.onTimer(timer);
+        }
+
+        @Override
+        public void onRelay() {
+            ConsensusState state = state();
+            relay.onTimer(set(), effects.newest(), (validator, subject) -> hasVoted(state, validator, subject));
+        }
+
+        @Override
+        public void onFetch() {
+            fetcher.onTimer();
+        }
+
+        @Override
+        public void onContinue() {
+            consensus.onContinue();
+        }
+
+        @Override
+        public void onTick() {
+            tick();
         }
     }
 
@@ -707,12 +835,12 @@ public final class Replica implements Ingress.Knowledge {
                                 && vote.subject().kind() == VoteKind.NOTARIZE);
     }
 
-    private void onTick() {
+    private void tick() {
         replicaPorts.timers().arm(new Timer.Tick(), TICK);
         requests.onTick();
         // consensus.md, Fetch: the fetcher gives up, and a replica of an old epoch may get no other input
-        consensus.onTimer(new Timer.Tick());
-        ConsensusState state = consensus.state();
+        consensus.onTick();
+        ConsensusState state = state();
         statusSent = !statusSent;
         if (statusSent) {
             outbox.broadcast(new Message.StatusMessage(statusGossip.of(state, consensus.dissent())));
@@ -736,29 +864,12 @@ public final class Replica implements Ingress.Knowledge {
 
     // ---- queries
 
-    private record CurrentState(Replica replica) implements Supplier<ConsensusState> {
-        @Override
-        public ConsensusState get() {
-            return replica.consensus.state();
-        }
-    }
-
-    private record IsValidator(Replica replica) implements Predicate<PeerId> {
-        @Override
-        public boolean test(PeerId peer) {
-            return replica.peers.validator(peer, replica.set()).isPresent();
-        }
-    }
-
-    private record VoteCheck(Replica replica, Vote vote) implements Supplier<Verdict<Vote>> {
-        @Override
-        public Verdict<Vote> get() {
-            return replica.verifier.vote(vote, replica.epochSets());
-        }
+    private ConsensusState state() {
+        return consensus.state();
     }
 
     private ValidatorSet set() {
-        return consensus.state().epoch().set();
+        return state().epoch().set();
     }
 
     /** The height that this replica is catching up to. One that lacks an upgrade does not catch up. */
@@ -767,7 +878,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private Block head() {
-        return consensus.state().head();
+        return state().head();
     }
 
     /** The validator sets with which incoming messages are verified. Immutable; replaced when an epoch begins. */
@@ -778,7 +889,7 @@ public final class Replica implements Ingress.Knowledge {
 
     @Override
     public boolean holds(Subject subject) {
-        return consensus.state().holds(subject);
+        return state().holds(subject);
     }
 
     @Override
@@ -788,17 +899,17 @@ public final class Replica implements Ingress.Knowledge {
 
     @Override
     public Round finalized() {
-        return consensus.state().finalized();
+        return state().finalized();
     }
 
     @Override
     public Round round() {
-        return consensus.state().round();
+        return state().round();
     }
 
     @Override
     public Optional<ValidatorIndex> leader(Round round) {
-        return consensus.state().leader(round);
+        return state().leader(round);
     }
 
     @Override
@@ -807,8 +918,8 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /** The entries that the journal must keep. Only valid between two steps. */
-    public List<SigningJournal.Entry> live() {
-        return effects.live(consensus.state());
+    public List<Entry> live() {
+        return effects.live(state());
     }
 
     /** Whether a block is held: the finalized head, or one above it. */
@@ -818,7 +929,7 @@ public final class Replica implements Ingress.Knowledge {
 
     /** The held votes of a validator above finality, which answer its history request. */
     public List<Vote> votesOf(ValidatorIndex validator) {
-        return consensus.state().votesOf(validator, Round.GENESIS, Integer.MAX_VALUE);
+        return state().votesOf(validator, Round.GENESIS, Integer.MAX_VALUE);
     }
 
     /** The pending transactions, in the order in which blocks take them. */
@@ -830,7 +941,7 @@ public final class Replica implements Ingress.Knowledge {
 
     /** The current state, for other threads. */
     public ReplicaSnapshot snapshot() {
-        ConsensusState state = consensus.state();
+        ConsensusState state = state();
         return new ReplicaSnapshot(
                 state.self(),
                 state.round(),

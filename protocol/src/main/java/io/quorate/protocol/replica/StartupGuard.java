@@ -1,6 +1,5 @@
 package io.quorate.protocol.replica;
 
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
@@ -9,264 +8,318 @@ import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.SigningChange;
+import io.quorate.protocol.types.SigningChange.Reason;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
- * Decides when a validator may sign after its start, and when it must stop: see consensus.md, Before the first vote of
- * a process, and Another node with its key. It counts in ticks of 250 ms, and sees only what the replica tells it.
+ * Decides when a validator may begin to sign after its start, and when it must stop.
+ *
+ * <p>A validator that signs two conflicting votes loses stake. The signing journal prevents that, but only if it holds
+ * every vote of the key. It does not if the disk was lost or restored from a backup, or if a <i>doppelganger</i>, another
+ * node with the same key, is running. A process cannot tell either from its own disk. So it first asks the other
+ * validators which of its votes they hold, and then watches for votes that it did not cast.
+ *
+ * <pre>
+ *   AWAITING_QUORUM              until those who have answered are a quorum with this validator; no time limit
+ *     |
+ *   AWAITING_BLOCKS              only if it is a quorum alone and its epoch is over: 10 or 70 s without a new block
+ *     |
+ *   AWAITING_REMAINING_ANSWERS   until all have answered, for at most 0, 2 or 10 s
+ *     |
+ *   DOPPELGANGER_CHECK           only if configured, and not on a new chain: two views, at most 10 or 30 s
+ *     |
+ *   SIGNING
+ *
+ *   SILENCED                     from any state, on proof of a doppelganger; AWAITING_QUORUM again in the next epoch
+ * </pre>
+ *
+ * <p>The replica follows the chain meanwhile, so the validator set can change. The second and third state therefore fall
+ * back to an earlier one when its condition no longer holds. Each waiting state has one method, which says what ends it.
+ *
+ * <p>This class only decides. {@link KeyGuard} sends the queries, journals the votes in the answers, and starts and stops
+ * the voting. Time is counted in the replica's ticks. See consensus.md, Before the first vote of a process, and
+ * consensus.md, Another node with its key.
  */
 final class StartupGuard {
-    /** How long a validator that is a quorum by itself waits for answers, and how long any validator listens: 10 s. */
-    private static final int DEFAULT_WAIT_TICKS = 40;
+    /** The wait in the usual cases. It is long enough for running peers to connect. */
+    private static final int DEFAULT_WAIT_TICKS = 10 * Replica.TICKS_PER_SECOND;
+
+    /** The wait for the remaining answers if the journal may be lost or old. */
+    private static final int STRAGGLER_WAIT_TICKS = 2 * Replica.TICKS_PER_SECOND;
 
     /**
-     * How long a validator whose journal may be lost or outdated waits for further answers after it has a quorum: 2 s.
-     * Only a validator that has not answered yet may know one of its votes.
+     * The longest doppelganger check if the journal is lost or old. The other validators may spend 10 s on their own
+     * checks, and then need time to leave the view in which this validator may have signed.
      */
-    private static final int STRAGGLER_WAIT_TICKS = 8;
+    private static final int LOST_JOURNAL_WAIT_TICKS = 30 * Replica.TICKS_PER_SECOND;
 
     /**
-     * How long a validator whose journal is lost or old listens, if the others can go on without it: 30 s. They may listen
-     * for 10 s themselves, and must then leave the view in which it may have signed.
+     * The wait for a next block if this validator cannot trust its own blocks. Validators that have joined since may
+     * need a minute to dial it again.
      */
-    private static final int LOST_JOURNAL_WAIT_TICKS = 120;
+    private static final int STALE_EPOCH_WAIT_TICKS = 70 * Replica.TICKS_PER_SECOND;
 
-    /**
-     * How long a validator that is a quorum alone waits for a next block, if its epoch is over by the clock: 70 s. Others
-     * may have joined since, and may take a while to reach it.
-     */
-    private static final int STALE_EPOCH_WAIT_TICKS = 280;
-
-    /** Number of views for which it listens for another node with its key. */
+    /** A doppelganger that runs votes in every view, so the check ends after this many whole views. */
     private static final int DOPPELGANGER_VIEWS = 2;
 
-    /** Ticks after which it asks again, since messages may be lost. */
-    private static final int RETRY_TICKS = 4;
+    /** The query is repeated at this interval, because messages may be lost. */
+    private static final int RETRY_TICKS = Replica.TICKS_PER_SECOND;
 
-    /**
-     * Allowed difference of clocks. A vote for a block newer than the start plus this cannot be of an earlier process.
-     */
+    /** The assumed bound on the difference between this node's clock and a leader's. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
 
-    private final Map<PublicKey, AnswerProgress> answers = new TreeMap<>();
-    private SigningState state = SigningState.ASKING;
-    private BlockTime started = BlockTime.EPOCH;
-    private BlockTime answeredAt = BlockTime.EPOCH;
+    private final HistoryAnswers answers = new HistoryAnswers();
+    private boolean doppelgangerCheck;
+
+    /** The state is never {@code NO_VALIDATOR}: a replica whose key is not in the set waits for a quorum. */
+    private SigningState state;
+
+    private Reason reason = Reason.STARTED;
+    private Optional<SigningChange> reported = Optional.empty();
+
+    /** The ticks since the guard began to ask, or since the doppelganger check began. */
+    private int ticks;
+
+    // What the process found on its disk, and what it has learned about that since.
     private Height headAtStart = Height.ZERO;
     private Round finalizedAtStart = Round.GENESIS;
-    private int attempt;
-    private int ticks;
+    private boolean journalWasEmpty;
+    private boolean journalLackedVote;
+    private boolean othersWereAhead;
+
+    // For AWAITING_BLOCKS: the last final block, and the ticks since it became final.
     private Height head = Height.ZERO;
     private int ticksAtHead;
-    private Optional<Integer> quorumAt = Optional.empty();
-    /** Whether the journal held anything at the start. */
-    private boolean hasSigningHistory;
-    /** Whether another validator knew a vote that the journal lacked. */
-    private boolean journalIncomplete;
-    /** Whether others were ahead when this process started, so that the journal may be an old copy. */
-    private boolean isBehind;
 
-    private boolean doppelgangerCheck;
+    // For AWAITING_REMAINING_ANSWERS: the tick at which that wait began.
+    private Optional<Integer> quorumAt = Optional.empty();
+
+    // For DOPPELGANGER_CHECK: the views that have begun during the check, and the round at the previous tick.
     private int viewsObserved;
     private Round lastRound = Round.GENESIS;
-    private Round uncertainUpTo = Round.GENESIS;
-    private Optional<Epoch> silencedIn = Optional.empty();
 
-    /** What one validator has answered so far. */
-    private record AnswerProgress(boolean complete, Round upTo, Round finalized) {}
+    // For SILENCED: the epoch in which the doppelganger was found.
+    private Epoch silencedIn = Epoch.ZERO;
+
+    // The results of asking: see isTooNewForEarlierProcess and uncertainUpTo.
+    private BlockTime answeredAt = BlockTime.EPOCH;
+    private Round uncertainUpTo = Round.GENESIS;
 
     /**
      * Creates the guard of one process.
      *
-     * @param check whether it listens for another node with its key before it signs
-     * @param resumed whether it signs at once
+     * @param signsAtOnce whether the validator skips all waits, which only simulations do
      */
-    StartupGuard(boolean check, boolean resumed) {
-        this.doppelgangerCheck = check;
-        if (resumed) {
-            state = SigningState.SIGNING;
-        }
+    StartupGuard(boolean doppelgangerCheck, boolean signsAtOnce) {
+        this.doppelgangerCheck = doppelgangerCheck;
+        this.state = signsAtOnce ? SigningState.SIGNING : SigningState.AWAITING_QUORUM;
     }
 
-    /** Called at the start if the journal says that another node signed with this key in an epoch. */
-    void restoreSilence(Epoch epoch) {
-        silencedIn = Optional.of(epoch);
-        state = SigningState.SILENCED;
-    }
+    // ---- events
 
-    /** Called when the process starts; {@code hasSigningHistory} says whether the journal held any votes. */
+    /** Records what the process has found on its disk. The replica calls this once, after it has read the journal. */
     void start(BlockTime now, ConsensusState consensus, boolean hasSigningHistory) {
-        started = now;
+        answers.begin(now);
         answeredAt = now;
         headAtStart = consensus.head().height();
         finalizedAtStart = consensus.finalized();
-        this.hasSigningHistory = hasSigningHistory;
+        journalWasEmpty = !hasSigningHistory;
     }
 
-    SigningState state() {
-        return state;
-    }
-
-    boolean isSigning() {
-        return state == SigningState.SIGNING;
-    }
-
-    /** The last round in which a lost journal may have held votes that only a validator without an answer knows. */
-    Round uncertainUpTo() {
-        return uncertainUpTo;
-    }
-
-    /**
-     * Whether a block with this time was created after any earlier process with this key had ended. The margin counts
-     * from the time when the others had answered, since the clock may be wrong at the start itself.
-     */
-    boolean isTooNewForEarlierProcess(BlockTime block) {
-        return block.isAfter(answeredAt.plus(MAX_CLOCK_SKEW));
-    }
-
-    /** The next query to send. */
-    HistoryQuery query(PublicKey own) {
-        List<Round> unfinished = answers.values().stream()
-                .filter(one -> !one.complete())
-                .map(AnswerProgress::upTo)
-                .distinct()
-                .sorted()
-                .toList();
-        // Queries alternate: one asks for all votes, the others continue each incomplete answer. So a malicious
-        // validator whose answers never end does not block the rest.
-        int turn = attempt % (unfinished.size() + 1);
-        Round above = turn == 0 ? Round.GENESIS : unfinished.get(turn - 1);
-        return new HistoryQuery(own, started, attempt, above);
-    }
-
-    /** Whether a validator has answered completely. */
-    boolean hasAnswered(PublicKey validator) {
-        AnswerProgress one = answers.get(validator);
-        return one != null && one.complete();
-    }
-
-    /**
-     * Whether another process with the same key, which asks, should be silenced by this one: it did not start earlier.
-     * A process that is silenced itself silences nobody.
-     */
-    boolean mustSilence(HistoryQuery other) {
-        return state != SigningState.SILENCED && !started.isAfter(other.started()) && !hasAsked(other);
-    }
-
-    /** Whether an answer is to a query of this process. */
-    boolean hasAsked(HistoryQuery query) {
-        return query.started().equals(started) && query.attempt() <= attempt;
-    }
-
-    /**
-     * A validator answered a query of this process; {@code hasNewVote} says whether the journal lacked one of its
-     * votes.
-     */
+    /** Records an answer to a query of this process, and whether it contained a vote that the journal lacked. */
     void onAnswer(HistoryAnswer answer, boolean hasNewVote) {
-        journalIncomplete |= hasNewVote;
-        isBehind |= answer.finalized().isAfter(finalizedAtStart);
-        AnswerProgress before =
-                answers.getOrDefault(answer.responder(), new AnswerProgress(false, Round.GENESIS, Round.GENESIS));
-        boolean advances = answer.complete() || answer.upTo().isAfter(before.upTo());
-        if (!before.complete() && advances && !answer.query().above().isAfter(before.upTo())) {
-            answers.put(answer.responder(), new AnswerProgress(answer.complete(), answer.upTo(), answer.finalized()));
-        }
+        journalLackedVote |= hasNewVote;
+        othersWereAhead |= answer.finalized().isAfter(finalizedAtStart);
+        answers.add(answer);
     }
 
-    /** Another node signs with this key. */
-    void silence(Epoch epoch) {
-        silencedIn = Optional.of(epoch);
-        state = SigningState.SILENCED;
-    }
-
-    /** Called for a vote of the own key that the journal lacked. If the guard is listening, it starts anew. */
+    /**
+     * Records that a vote of this validator's key has arrived which the journal lacked. It may be an old vote or a
+     * doppelganger's, so a doppelganger check that is under way begins again.
+     */
     void onUnknownVote() {
-        journalIncomplete = true;
-        if (state == SigningState.LISTENING) {
+        journalLackedVote = true;
+        if (state == SigningState.DOPPELGANGER_CHECK) {
             ticks = 0;
             viewsObserved = 0;
         }
     }
 
-    /** Called each tick; returns whether to send the query now. */
-    boolean onTick(ConsensusState consensus, BlockTime now, boolean behind) {
-        Round round = consensus.round();
-        if (silencedIn.filter(round.epoch()::isAfter).isPresent()) {
-            // A new epoch begins: start again as after a restart, and always listen first.
-            silencedIn = Optional.empty();
-            state = SigningState.ASKING;
-            started = now;
-            answers.clear();
-            doppelgangerCheck = true;
-            quorumAt = Optional.empty();
-            ticks = 0;
+    /** Stops the signing until an epoch after the given one, because another node uses this validator's key. */
+    void silence(Epoch epoch, Reason why) {
+        silencedIn = epoch;
+        moveTo(SigningState.SILENCED, why);
+    }
+
+    /**
+     * Counts a tick, and returns whether the query should be sent now.
+     *
+     * @param catchingUp whether the replica is behind. The views that it passes then are old, and show no doppelganger
+     */
+    boolean onTick(ConsensusState consensus, BlockTime now, boolean catchingUp) {
+        if (state == SigningState.SILENCED) {
+            awaitNextEpoch(consensus, now);
         }
         ticks++;
         ticksAtHead = consensus.head().height().equals(head) ? ticksAtHead + 1 : 0;
         head = consensus.head().height();
-        if (state == SigningState.LISTENING && !behind) {
-            // The first round does not count, since it began before the guard was listening.
-            viewsObserved += ticks > 1 && !round.equals(lastRound) ? 1 : 0;
-            lastRound = round;
+        if (state == SigningState.DOPPELGANGER_CHECK && !catchingUp) {
+            // The round at the first tick does not count, because it began before the check.
+            viewsObserved += ticks > 1 && !consensus.round().equals(lastRound) ? 1 : 0;
+            lastRound = consensus.round();
         }
-        if (state != SigningState.ASKING) {
+        boolean due = isAsking() && (answers.hasUnfinished() || ticks % RETRY_TICKS == 0);
+        if (due) {
+            answers.nextAttempt();
+        }
+        return due;
+    }
+
+    // ---- states
+
+    /** Leaves every state whose wait is over. Returns true if the validator has begun to sign in this call. */
+    boolean advance(ConsensusState consensus, BlockTime now) {
+        boolean wasSigning = isSigning();
+        boolean moved = true;
+        while (moved) {
+            moved = switch (state) {
+                case AWAITING_QUORUM -> awaitQuorum(consensus, now);
+                case AWAITING_BLOCKS -> awaitBlocks(consensus, now);
+                case AWAITING_REMAINING_ANSWERS -> awaitRemainingAnswers(consensus, now);
+                case DOPPELGANGER_CHECK -> checkForDoppelganger(consensus);
+                // Only silence ends SIGNING, and only onTick ends SILENCED.
+                case SIGNING, SILENCED, NO_VALIDATOR -> false;
+            };
+        }
+        return isSigning() && !wasSigning;
+    }
+
+    /**
+     * Waits until those who have answered are a quorum with this validator. There is no time limit: without a quorum
+     * nothing can become final, so signing would gain nothing.
+     */
+    private boolean awaitQuorum(ConsensusState consensus, BlockTime now) {
+        // consensus.md, Before the first vote of a process
+        if (consensus.self().isEmpty()) {
             return false;
         }
-        boolean unfinished = answers.values().stream().anyMatch(one -> !one.complete());
-        if (!unfinished && ticks % RETRY_TICKS != 0) {
+        if (!hasQuorumOfAnswers(consensus)) {
+            quorumAt = Optional.empty();
             return false;
         }
-        attempt++;
+        if (mustWaitForBlocks(consensus, now)) {
+            return moveTo(SigningState.AWAITING_BLOCKS, Reason.EPOCH_OVERDUE);
+        }
+        return moveTo(
+                SigningState.AWAITING_REMAINING_ANSWERS,
+                isQuorumAlone(consensus) ? Reason.QUORUM_ALONE : Reason.QUORUM_ANSWERED);
+    }
+
+    /**
+     * Waits for blocks that this validator may have missed. A validator that is a quorum alone needs nobody's answer,
+     * so nothing else tells it that its disk is old. For example, the founder of a chain loses its disk after others have
+     * joined. It starts from genesis, finds itself alone in the set, and would finalize a second history.
+     */
+    private boolean awaitBlocks(ConsensusState consensus, BlockTime now) {
+        if (!hasQuorumOfAnswers(consensus)) {
+            return moveTo(SigningState.AWAITING_QUORUM, Reason.QUORUM_LOST);
+        }
+        if (mustWaitForBlocks(consensus, now)) {
+            return false;
+        }
+        return moveTo(
+                SigningState.AWAITING_REMAINING_ANSWERS,
+                mayHaveLaterSet(consensus, now) ? Reason.NO_NEWER_BLOCK : Reason.EPOCH_CURRENT);
+    }
+
+    /**
+     * Waits a little for the validators that have not answered. A vote that the journal has lost may have reached only
+     * one of them. The wait is limited, because they may be down, and the chain may need this validator.
+     */
+    private boolean awaitRemainingAnswers(ConsensusState consensus, BlockTime now) {
+        if (!hasQuorumOfAnswers(consensus)) {
+            return moveTo(SigningState.AWAITING_QUORUM, Reason.QUORUM_LOST);
+        }
+        if (mustWaitForBlocks(consensus, now)) {
+            return moveTo(SigningState.AWAITING_BLOCKS, Reason.EPOCH_OVERDUE);
+        }
+        int since = quorumAt.orElse(ticks);
+        quorumAt = Optional.of(since);
+        if (haveAllAnswered(consensus)) {
+            return finishAsking(consensus, now, Reason.NO_ANSWER_MISSING);
+        }
+        return ticks - since >= remainingAnswersTicks(consensus)
+                && finishAsking(consensus, now, Reason.ANSWERS_SUFFICE);
+    }
+
+    private boolean finishAsking(ConsensusState consensus, BlockTime now, Reason why) {
+        // On a new chain all validators start together. Nobody has voted yet, and if all of them listened for a
+        // doppelganger, there would be no views to listen to.
+        boolean isNewChain =
+                headAtStart.equals(Height.ZERO) && journalWasEmpty && !journalLackedVote && !othersWereAhead;
+        if (!isNewChain && isJournalIncomplete() && !isQuorumAlone(consensus) && !haveAllAnswered(consensus)) {
+            // A lost vote may still be unknown, and the earlier process may have been one view ahead of the others.
+            uncertainUpTo = new Round(
+                    consensus.round().epoch(), consensus.round().view().next());
+        }
+        answeredAt = now;
+        ticks = 0;
+        viewsObserved = 0;
+        // A sole validator that has waited for blocks has listened for as long as the check would take.
+        boolean hasListened = mayHaveLaterSet(consensus, now) && trustsItsBlocks(consensus);
+        return moveTo(
+                doppelgangerCheck && !isNewChain && !hasListened
+                        ? SigningState.DOPPELGANGER_CHECK
+                        : SigningState.SIGNING,
+                why);
+    }
+
+    /**
+     * Waits for two views without an unknown vote of this validator's key. The time is limited too, because the views
+     * do not advance if the others need this validator for a quorum.
+     */
+    private boolean checkForDoppelganger(ConsensusState consensus) {
+        return (viewsObserved >= DOPPELGANGER_VIEWS || ticks >= doppelgangerTicks(consensus))
+                && moveTo(SigningState.SIGNING, Reason.NO_DOPPELGANGER);
+    }
+
+    /**
+     * Waits for the end of the epoch in which the doppelganger was found, and then begins as after a restart. The
+     * doppelganger may still run, so the check for it is now made even if it is not configured.
+     */
+    private void awaitNextEpoch(ConsensusState consensus, BlockTime now) {
+        if (consensus.round().epoch().isAfter(silencedIn)) {
+            answers.begin(now);
+            doppelgangerCheck = true;
+            quorumAt = Optional.empty();
+            ticks = 0;
+            moveTo(SigningState.AWAITING_QUORUM, Reason.SILENCE_ENDED);
+        }
+    }
+
+    /** Changes the state. It returns true, which is what the method of a state returns when it has left that state. */
+    private boolean moveTo(SigningState next, Reason why) {
+        state = next;
+        reason = why;
         return true;
     }
 
-    /** Checks whether the validator may sign now; true once, when it begins to. */
-    boolean tryBegin(ConsensusState consensus, BlockTime now) {
-        if (state == SigningState.ASKING && hasEnoughAnswers(consensus, now)) {
-            // On a new chain all validators start together, so there is nobody to listen to.
-            boolean isNew = headAtStart.number() == 0 && !hasSigningHistory && !journalIncomplete && !isBehind;
-            if (!isNew
-                    && (!hasSigningHistory || journalIncomplete)
-                    && !isQuorumAlone(consensus)
-                    && !haveAllAnswered(consensus)) {
-                // The earlier process may have been one view ahead of the others.
-                uncertainUpTo = new Round(
-                        consensus.round().epoch(), consensus.round().view().next());
-            }
-            answeredAt = now;
-            boolean hasListened = mayHaveLaterSet(consensus, now) && trustsItsBlocks(consensus);
-            state = doppelgangerCheck && !isNew && !hasListened ? SigningState.LISTENING : SigningState.SIGNING;
-            ticks = 0;
-            viewsObserved = 0;
-        } else if (state == SigningState.LISTENING
-                && (viewsObserved >= DOPPELGANGER_VIEWS || ticks >= listeningTicks(consensus))) {
-            state = SigningState.SIGNING;
-        } else {
-            return false;
-        }
-        return isSigning();
+    // ---- conditions and time limits
+
+    private boolean hasQuorumOfAnswers(ConsensusState consensus) {
+        return consensus
+                .self()
+                .map(answers.counted(consensus)::with)
+                .filter(consensus.epoch().set()::isQuorum)
+                .isPresent();
     }
 
-    /** Whether more blocks have become final since the start than the votes of an earlier process explain. */
-    private boolean hasCaughtUpBlocks(ConsensusState consensus) {
-        return consensus.head().height().number() - headAtStart.number() > DOPPELGANGER_VIEWS;
-    }
-
-    /** A genesis validator that has lost its disk is alone in the set of genesis, and would fork the chain. */
-    private boolean mayHaveLaterSet(ConsensusState consensus, BlockTime now) {
-        return doppelgangerCheck && consensus.endsEpoch(now) && isQuorumAlone(consensus);
-    }
-
-    /** The only validator believes its own disk until blocks come from others. It waits no longer than it would listen. */
-    private boolean trustsItsBlocks(ConsensusState consensus) {
-        return consensus.epoch().set().size() == 1 && hasSigningHistory && !hasCaughtUpBlocks(consensus);
+    private boolean haveAllAnswered(ConsensusState consensus) {
+        return answers.counted(consensus).count() == consensus.epoch().set().size() - 1;
     }
 
     private static boolean isQuorumAlone(ConsensusState consensus) {
@@ -278,56 +331,120 @@ final class StartupGuard {
                 .isPresent();
     }
 
-    private boolean haveAllAnswered(ConsensusState consensus) {
-        return answered(consensus).count() == consensus.epoch().set().size() - 1;
+    private boolean isJournalIncomplete() {
+        return journalWasEmpty || journalLackedVote;
+    }
+
+    /** Returns whether more blocks have become final since the start than the votes of the earlier process explain. */
+    private boolean hasCaughtUpBlocks(ConsensusState consensus) {
+        return consensus.head().height().number() - headAtStart.number() > DOPPELGANGER_VIEWS;
+    }
+
+    /** Returns whether this validator could finalize alone in an epoch that the chain may have left long ago. */
+    private boolean mayHaveLaterSet(ConsensusState consensus, BlockTime now) {
+        return doppelgangerCheck && consensus.endsEpoch(now) && isQuorumAlone(consensus);
+    }
+
+    private boolean mustWaitForBlocks(ConsensusState consensus, BlockTime now) {
+        return mayHaveLaterSet(consensus, now) && ticksAtHead < blocksTicks(consensus);
     }
 
     /**
-     * A vote that the journal has lost may have reached only an untrusted peer, which is not asked and can prove it
-     * later.
+     * Returns whether this is the only validator, and nothing suggests that its disk is old. Such a chain stands still
+     * while its node is down, so an overdue epoch is normal after a restart.
      */
-    private int listeningTicks(ConsensusState consensus) {
-        boolean journalLost = !hasSigningHistory || journalIncomplete || hasCaughtUpBlocks(consensus);
-        return journalLost && consensus.epoch().set().isQuorum(answered(consensus))
+    private boolean trustsItsBlocks(ConsensusState consensus) {
+        return consensus.epoch().set().size() == 1 && !journalWasEmpty && !hasCaughtUpBlocks(consensus);
+    }
+
+    private int blocksTicks(ConsensusState consensus) {
+        return trustsItsBlocks(consensus) ? DEFAULT_WAIT_TICKS : STALE_EPOCH_WAIT_TICKS;
+    }
+
+    private int remainingAnswersTicks(ConsensusState consensus) {
+        if (isQuorumAlone(consensus)) {
+            // This validator had its quorum at once, so the others have not even had time to connect.
+            return DEFAULT_WAIT_TICKS;
+        }
+        return isJournalIncomplete() || othersWereAhead ? STRAGGLER_WAIT_TICKS : 0;
+    }
+
+    /**
+     * Returns the time limit of the doppelganger check. A vote that the journal has lost may have reached only a peer
+     * that is no validator and was not asked. If the others are a quorum without this validator, it costs little to wait
+     * longer, until they have left that vote's view.
+     */
+    private int doppelgangerTicks(ConsensusState consensus) {
+        boolean journalLost = isJournalIncomplete() || hasCaughtUpBlocks(consensus);
+        return journalLost && consensus.epoch().set().isQuorum(answers.counted(consensus))
                 ? LOST_JOURNAL_WAIT_TICKS
                 : DEFAULT_WAIT_TICKS;
     }
 
-    /** The other validators whose answers count. */
-    private Signers answered(ConsensusState consensus) {
-        ValidatorSet set = consensus.epoch().set();
-        Signers answered = Signers.none(set.size());
-        for (ValidatorIndex index : set.indexes()) {
-            AnswerProgress one = answers.get(set.get(index).key());
-            // The answer lacks votes up to the responder's finality, so it counts only once that round is final here,
-            // too.
-            if (one != null && one.complete() && !one.finalized().isAfter(consensus.finalized())) {
-                answered = answered.with(index);
-            }
-        }
-        return answered;
+    // ---- queries
+
+    SigningState state() {
+        return state;
     }
 
-    private boolean hasEnoughAnswers(ConsensusState consensus, BlockTime now) {
-        // consensus.md, Before the first vote of a process
-        ValidatorSet set = consensus.epoch().set();
-        Optional<ValidatorIndex> self = consensus.self();
-        if (self.isEmpty()) {
-            return false;
+    boolean isSigning() {
+        return state == SigningState.SIGNING;
+    }
+
+    /** Returns whether the validator is in one of the states in which it asks for its earlier votes. */
+    boolean isAsking() {
+        return switch (state) {
+            case AWAITING_QUORUM, AWAITING_BLOCKS, AWAITING_REMAINING_ANSWERS -> true;
+            case DOPPELGANGER_CHECK, SIGNING, SILENCED, NO_VALIDATOR -> false;
+        };
+    }
+
+    HistoryAnswers answers() {
+        return answers;
+    }
+
+    /** Returns the state with its reason and time limit, if the state or the limit has changed since the last call. */
+    Optional<SigningChange> takeChange(ConsensusState consensus) {
+        Optional<Integer> limit = switch (state) {
+            case AWAITING_BLOCKS -> Optional.of(blocksTicks(consensus));
+            case AWAITING_REMAINING_ANSWERS -> Optional.of(remainingAnswersTicks(consensus));
+            case DOPPELGANGER_CHECK -> Optional.of(doppelgangerTicks(consensus));
+            case AWAITING_QUORUM, SIGNING, SILENCED, NO_VALIDATOR -> Optional.empty();
+        };
+        Optional<SigningChange> current =
+                Optional.of(new SigningChange(state, reason, limit.map(Replica.TICK::multipliedBy)));
+        if (current.equals(reported)) {
+            return Optional.empty();
         }
-        if (!set.isQuorum(answered(consensus).with(self.get()))) {
-            quorumAt = Optional.empty();
-            return false;
-        }
-        if (mayHaveLaterSet(consensus, now)
-                && ticksAtHead < (trustsItsBlocks(consensus) ? DEFAULT_WAIT_TICKS : STALE_EPOCH_WAIT_TICKS)) {
-            return false;
-        }
-        int since = quorumAt.orElse(ticks);
-        quorumAt = Optional.of(since);
-        int wait = isQuorumAlone(consensus)
-                ? DEFAULT_WAIT_TICKS
-                : !hasSigningHistory || journalIncomplete || isBehind ? STRAGGLER_WAIT_TICKS : 0;
-        return haveAllAnswered(consensus) || ticks - since >= wait;
+        reported = current;
+        return current;
+    }
+
+    /**
+     * Returns the last round in which a lost journal may have held a vote that no answer has reported. Up to this round
+     * the validator neither proposes nor votes to finalize.
+     */
+    Round uncertainUpTo() {
+        return uncertainUpTo;
+    }
+
+    /**
+     * Returns whether a block is so new that no earlier process of this node can have voted for it. An unknown vote for
+     * such a block proves a doppelganger. The margin counts from the end of asking, because the clock may still be wrong
+     * when a machine has just booted.
+     */
+    boolean isTooNewForEarlierProcess(BlockTime block) {
+        return block.isAfter(answeredAt.plus(MAX_CLOCK_SKEW));
+    }
+
+    /**
+     * Returns whether this process should answer a query that is signed with its own key. The answer silences the
+     * process that asked. Only the older of two processes answers, so that the running validator continues and the copy
+     * stops. A process that is silenced itself does not answer.
+     */
+    boolean mustSilence(HistoryQuery other) {
+        return state != SigningState.SILENCED
+                && !answers.started().isAfter(other.started())
+                && !answers.hasAsked(other);
     }
 }

@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,20 +75,13 @@ final class TransactionPool {
 
     private record NewTransaction(Transaction transaction, Optional<PeerId> from) {}
 
-    private record IsAccusation(Application application) implements Predicate<Transaction> {
-        @Override
-        public boolean test(Transaction transaction) {
-            return application.isAccusation(transaction);
-        }
-    }
-
     TransactionPool(
             MempoolConfig config, ReplicaPorts replicaPorts, EpochSigner signer, Forwarder forwarder, Peers peers) {
         this.replicaPorts = replicaPorts;
         this.signer = signer;
         this.forwarder = forwarder;
         this.peers = peers;
-        this.mempool = new Mempool(config, new IsAccusation(replicaPorts.application()));
+        this.mempool = new Mempool(config, replicaPorts.application()::isAccusation);
         Application application = replicaPorts.application();
         this.isolation = new Isolation(
                 mempool,

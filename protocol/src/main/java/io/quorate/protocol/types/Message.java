@@ -7,6 +7,12 @@ import java.util.Optional;
 
 /** A message between replicas. The transport has its own messages for handshake and keep-alive. */
 public sealed interface Message {
+    /**
+     * The kind of this message; each record has its own. Code that treats kinds differently uses a switch expression on
+     * this value without a default, so that a new kind does not compile until every such place handles it.
+     */
+    MessageKind kind();
+
     /** The vote in this message: that of a vote message, or the leader's vote of a proposal. */
     default Optional<Vote> carriedVote() {
         return Optional.empty();
@@ -14,21 +20,27 @@ public sealed interface Message {
 
     /** Number of signatures in this message, those of transactions included. */
     default int signatureCount() {
-        if (this instanceof ProposalMessage message) {
-            return 1 + message.proposal().block().transactions().size() + signatureCount(message.entry());
-        } else if (this instanceof BlockResponse response) {
-            return response.block().transactions().size() + signatureCount(response.finalization());
-        } else if (this instanceof CertificateMessage message) {
-            return message.certificate().signatures().size();
-        } else if (this instanceof TransactionsMessage message) {
-            return message.transactions().size();
-        } else if (this instanceof EvidenceMessage message) {
-            return message.evidence().votes().size()
-                    + (message.evidence() instanceof Evidence.InvalidTransaction ? 1 : 0);
-        } else if (this instanceof HistoryResponse response) {
-            return 1 + response.answer().votes().size();
-        }
-        return this instanceof VoteMessage || this instanceof HistoryRequest ? 1 : 0;
+        return switch (kind()) {
+            case PROPOSAL -> {
+                ProposalMessage message = (ProposalMessage) this;
+                yield 1 + message.proposal().block().transactions().size() + signatureCount(message.entry());
+            }
+            case BLOCK_RESPONSE -> {
+                BlockResponse response = (BlockResponse) this;
+                yield response.block().transactions().size() + signatureCount(response.finalization());
+            }
+            case EVIDENCE -> {
+                Evidence evidence = ((EvidenceMessage) this).evidence();
+                yield evidence.votes().size() + (evidence instanceof Evidence.InvalidTransaction ? 1 : 0);
+            }
+            case CERTIFICATE ->
+                ((CertificateMessage) this).certificate().signatures().size();
+            case TRANSACTIONS -> ((TransactionsMessage) this).transactions().size();
+            case HISTORY_RESPONSE ->
+                1 + ((HistoryResponse) this).answer().votes().size();
+            case VOTE, HISTORY_REQUEST -> 1;
+            case STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, SNAPSHOT -> 0;
+        };
     }
 
     private static int signatureCount(Optional<Certificate> certificate) {
@@ -41,6 +53,11 @@ public sealed interface Message {
         public Optional<Vote> carriedVote() {
             return Optional.of(proposal.vote());
         }
+
+        @Override
+        public MessageKind kind() {
+            return MessageKind.PROPOSAL;
+        }
     }
 
     /** One vote. */
@@ -49,10 +66,20 @@ public sealed interface Message {
         public Optional<Vote> carriedVote() {
             return Optional.of(vote);
         }
+
+        @Override
+        public MessageKind kind() {
+            return MessageKind.VOTE;
+        }
     }
 
     /** One certificate. */
-    record CertificateMessage(Certificate certificate) implements Message {}
+    record CertificateMessage(Certificate certificate) implements Message {
+        @Override
+        public MessageKind kind() {
+            return MessageKind.CERTIFICATE;
+        }
+    }
 
     /**
      * Pending transactions. A round is given if they are passed to the leader of that round, which then proposes at
@@ -62,31 +89,71 @@ public sealed interface Message {
         public TransactionsMessage {
             transactions = List.copyOf(transactions);
         }
+
+        @Override
+        public MessageKind kind() {
+            return MessageKind.TRANSACTIONS;
+        }
     }
 
     /** The sender's current round, finality, and the votes and certificates it holds. */
-    record StatusMessage(Status status) implements Message {}
+    record StatusMessage(Status status) implements Message {
+        @Override
+        public MessageKind kind() {
+            return MessageKind.STATUS;
+        }
+    }
 
     /** Asks for the certificates of a round, or for its votes where there are none. */
-    record VoteRequest(Round round) implements Message {}
+    record VoteRequest(Round round) implements Message {
+        @Override
+        public MessageKind kind() {
+            return MessageKind.VOTE_REQUEST;
+        }
+    }
 
     /** Asks for a block by its id. */
-    record BlockRequest(BlockId block) implements Message {}
+    record BlockRequest(BlockId block) implements Message {
+        @Override
+        public MessageKind kind() {
+            return MessageKind.BLOCK_REQUEST;
+        }
+    }
 
     /** Asks for up to {@code count} finalized blocks with their certificates, starting at a height. */
     record RangeRequest(Height from, int count) implements Message {
         /** The answer ends with the block whose body makes all bodies together reach this many bytes. */
         public static final int MAX_BYTES = 512 * 1024;
+
+        @Override
+        public MessageKind kind() {
+            return MessageKind.RANGE_REQUEST;
+        }
     }
 
     /** Proof of a validator's misbehaviour. */
-    record EvidenceMessage(Evidence evidence) implements Message {}
+    record EvidenceMessage(Evidence evidence) implements Message {
+        @Override
+        public MessageKind kind() {
+            return MessageKind.EVIDENCE;
+        }
+    }
 
     /** After its start, a validator asks which of its votes the receiver holds. Signed with the validator's key. */
-    record HistoryRequest(HistoryQuery query, Signature signature) implements Message {}
+    record HistoryRequest(HistoryQuery query, Signature signature) implements Message {
+        @Override
+        public MessageKind kind() {
+            return MessageKind.HISTORY_REQUEST;
+        }
+    }
 
     /** A validator's answer to a history request. Signed with its key, so that other peers can forward it. */
-    record HistoryResponse(HistoryAnswer answer, Signature signature) implements Message {}
+    record HistoryResponse(HistoryAnswer answer, Signature signature) implements Message {
+        @Override
+        public MessageKind kind() {
+            return MessageKind.HISTORY_RESPONSE;
+        }
+    }
 
     /**
      * A request for a part of a snapshot, or the answer. It goes to the state machines of {@code protocol.sync}, not to
@@ -106,6 +173,11 @@ public sealed interface Message {
         public int hashCode() {
             return Arrays.hashCode(content);
         }
+
+        @Override
+        public MessageKind kind() {
+            return MessageKind.SNAPSHOT;
+        }
     }
 
     /**
@@ -119,6 +191,11 @@ public sealed interface Message {
         /** A final block of a range. */
         public BlockResponse(Block block, Optional<Certificate> finalization) {
             this(block, finalization, false);
+        }
+
+        @Override
+        public MessageKind kind() {
+            return MessageKind.BLOCK_RESPONSE;
         }
     }
 }

@@ -1,15 +1,20 @@
 package io.quorate.protocol.types;
 
-/** Whether a replica signs votes, and if not, why. */
+/** Whether a replica signs votes, and if not, what it waits for. See consensus.md, Before the first vote of a process. */
 public enum SigningState {
     /** The replica's key is not in the current validator set, or it has none. */
     NO_VALIDATOR("follows only: its key is not in the validator set"),
-    /** After its start, the replica waits until other validators have told it which of its votes they hold. */
-    ASKING("asks the other validators which of its votes they hold, before it signs"),
-    /** Before it signs, the replica listens for votes of another node with the same key. */
-    LISTENING("listens for another node with its key, before it signs"),
+    /** The validator has asked the others which of its votes they hold, and too few have answered. */
+    AWAITING_QUORUM("waits for a quorum of validators to report which of its earlier votes they hold, before it signs"),
+    /** The validator is a quorum by itself, but the chain may have gone on with another validator set. */
+    AWAITING_BLOCKS("waits for newer blocks, which could name another validator set, before it signs"),
+    /** A quorum has answered, but a validator that has not may be the only one that holds a vote. */
+    AWAITING_REMAINING_ANSWERS(
+            "waits for the remaining validators to report which of its earlier votes they hold, before it signs"),
+    /** The validator watches for votes of a doppelganger, which is another node with the same key. */
+    DOPPELGANGER_CHECK("listens for another node with its key, before it signs"),
     SIGNING("signs"),
-    /** The replica signs nothing, since another node signs with the same key. */
+    /** The validator signs nothing in this epoch, because another node signs with the same key. */
     SILENCED("signs nothing: another node runs with its key");
 
     private final String text;

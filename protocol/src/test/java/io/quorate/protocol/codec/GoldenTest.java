@@ -194,7 +194,7 @@ class GoldenTest {
     @ParameterizedTest
     @MethodSource("messages")
     void messagesMatchTheGoldenFiles(Message message) {
-        String name = "message-" + MessageKind.of(message).label();
+        String name = "message-" + message.kind().label();
         Golden.check(name, WireCodec.encode(message));
         assertThat(WireCodec.decode(Golden.read(name))).isEqualTo(message);
     }

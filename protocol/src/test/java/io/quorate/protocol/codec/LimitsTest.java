@@ -28,6 +28,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
@@ -106,10 +107,10 @@ class LimitsTest {
                         new Message.HistoryResponse(largestAnswer(vote), LONGEST_SIGNATURE),
                         new Message.SnapshotMessage(new byte[Message.SnapshotMessage.MAX_BYTES]))
                 .forEach(message -> {
-                    MessageKind kind = MessageKind.of(message);
+                    MessageKind kind = message.kind();
                     byte[] bytes = WireCodec.encode(message);
                     assertThat(bytes.length).as(kind.label()).isLessThanOrEqualTo(Limits.WIDEST.bytes(kind));
-                    assertThat(MessageKind.of(WireCodec.decode(bytes))).isEqualTo(kind);
+                    assertThat(WireCodec.decode(bytes).kind()).isEqualTo(kind);
                 });
     }
 

@@ -11,6 +11,7 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
@@ -32,7 +33,7 @@ class WireCodecTest {
             for (Message message : new Samples(seed).messages()) {
                 byte[] bytes = WireCodec.encode(message);
                 assertThat(WireCodec.decode(bytes)).as("seed %d", seed).isEqualTo(message);
-                MessageKind kind = MessageKind.of(message);
+                MessageKind kind = message.kind();
                 assertThat(MessageKind.ofFirstByte(bytes[0]))
                         .as("seed %d", seed)
                         .isEqualTo(kind);
@@ -94,7 +95,7 @@ class WireCodecTest {
                 byte[] bytes = WireCodec.encode(message);
                 for (int i = 0; i < 40; i++) {
                     assertDecodesOrRefuses(
-                            "seed " + seed + " " + MessageKind.of(message), damaged(random, bytes), WireCodec::decode);
+                            "seed " + seed + " " + message.kind(), damaged(random, bytes), WireCodec::decode);
                 }
             }
         }
@@ -120,7 +121,7 @@ class WireCodecTest {
             for (int length = 0; length < bytes.length; length++) {
                 byte[] cut = Arrays.copyOf(bytes, length);
                 assertThatThrownBy(() -> WireCodec.decode(cut))
-                        .as("%d of %d bytes of a %s", length, bytes.length, MessageKind.of(message))
+                        .as("%d of %d bytes of a %s", length, bytes.length, message.kind())
                         .isInstanceOf(IllegalArgumentException.class);
             }
         }
@@ -190,7 +191,7 @@ class WireCodecTest {
             SplittableRandom random = new SplittableRandom(seed);
             for (Message message : new Samples(seed).messages()) {
                 byte[] bytes = damaged(random, WireCodec.encode(message));
-                String context = "seed " + seed + " " + MessageKind.of(message);
+                String context = "seed " + seed + " " + message.kind();
                 assertDecodesOrRefuses(
                         context,
                         bytes,

@@ -1,6 +1,7 @@
 package io.quorate.protocol.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.crypto.hash.Hash;
@@ -374,5 +375,16 @@ class BlockTreeTest {
 
         assertThat(tree.add(CheckedBlock.good(top))).isFalse();
         assertThat(journaled.stream().map(Block::id)).doesNotContain(top.id());
+    }
+
+    @Test
+    void onlyAChildOfTheHeadMayBecomeFinal() {
+        tree.requireChildOfHead(block(11, head.id(), List.of()));
+        for (Block other :
+                List.of(block(12, head.id(), List.of()), block(11, head.header().parent(), List.of()))) {
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> tree.requireChildOfHead(other))
+                    .withMessageContaining("FINAL_BLOCK_EXTENDS_HEAD");
+        }
     }
 }

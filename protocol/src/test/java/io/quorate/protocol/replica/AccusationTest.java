@@ -530,7 +530,7 @@ class AccusationTest {
     /** Evidence of an offence that was known when the message arrived. */
     private static Input asKnown(Evidence evidence) {
         return new Input.Received(
-                Solo.peer(2), new Message.EvidenceMessage(evidence), true, new Input.Content.Unverified());
+                Solo.peer(2), new Message.EvidenceMessage(evidence), true, new Input.Content.KnownEvidence(evidence));
     }
 
     @Test

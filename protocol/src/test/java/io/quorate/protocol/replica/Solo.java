@@ -26,12 +26,14 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Misbehaviour;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -70,6 +72,8 @@ final class Solo implements Network {
 
     final List<Rejection> refusedTransactions = new ArrayList<>();
     final List<PeerFault> faults = new ArrayList<>();
+    final List<NullifyReason> nullifyReasons = new ArrayList<>();
+    final List<SigningChange> signingChanges = new ArrayList<>();
     final List<String> trace = new ArrayList<>();
     /** The validators whose votes arrived after their quorum was complete. */
     final List<ValidatorIndex> lateVoters = new ArrayList<>();
@@ -395,6 +399,16 @@ final class Solo implements Network {
 
     private Observer observer() {
         return new Observer() {
+            @Override
+            public void nullified(Round round, ValidatorIndex leader, NullifyReason reason) {
+                nullifyReasons.add(reason);
+            }
+
+            @Override
+            public void signingChanged(SigningChange change) {
+                signingChanges.add(change);
+            }
+
             @Override
             public void pooled(Transaction transaction) {
                 pooled.add(transaction);

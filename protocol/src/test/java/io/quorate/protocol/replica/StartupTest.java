@@ -15,6 +15,8 @@ import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.SigningChange;
+import io.quorate.protocol.types.SigningChange.Reason;
 import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
@@ -68,7 +70,7 @@ class StartupTest {
         solo.answerHistory(other(solo, 1), Round.GENESIS);
         ticks(solo, 100);
         assertThat(solo.cast()).isEmpty();
-        assertThat(state(solo)).isEqualTo(SigningState.ASKING);
+        assertThat(state(solo)).isEqualTo(SigningState.AWAITING_QUORUM);
 
         solo.answerHistory(other(solo, 2), Round.GENESIS).answerHistory(other(solo, 3), Round.GENESIS);
         assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
@@ -82,7 +84,7 @@ class StartupTest {
         solo.answerHistory(other(solo, 1), Round.GENESIS).answerHistory(other(solo, 2), Round.GENESIS);
 
         ticks(solo, 7);
-        assertThat(state(solo)).isEqualTo(SigningState.ASKING);
+        assertThat(state(solo)).isEqualTo(SigningState.AWAITING_REMAINING_ANSWERS);
         ticks(solo, 1);
         assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
     }
@@ -119,7 +121,7 @@ class StartupTest {
         assertThat(solo.journalled(SigningJournal.Entry.Signed.class)).isZero();
         solo.answerHistory(other(solo, 3), Round.GENESIS);
         ticks(solo, 100);
-        assertThat(state(solo)).isEqualTo(SigningState.ASKING);
+        assertThat(state(solo)).isEqualTo(SigningState.AWAITING_QUORUM);
     }
 
     /**
@@ -134,7 +136,7 @@ class StartupTest {
             solo.answerHistory(other(solo, number), finalized);
         }
         ticks(solo, 20);
-        assertThat(state(solo)).isEqualTo(SigningState.ASKING);
+        assertThat(state(solo)).isEqualTo(SigningState.AWAITING_QUORUM);
 
         solo.propose(block, 1, 0);
         solo.certify(Solo.finalizes(1, 0, block), other(solo, 1), other(solo, 2), other(solo, 3));
@@ -205,7 +207,7 @@ class StartupTest {
         solo.start();
 
         ticks(solo, 39);
-        assertThat(state(solo)).isEqualTo(SigningState.ASKING);
+        assertThat(state(solo)).isEqualTo(SigningState.AWAITING_QUORUM);
         ticks(solo, 1);
         assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
     }
@@ -432,8 +434,49 @@ class StartupTest {
         }
 
         ticks(solo, 270);
-        assertThat(state(solo)).isEqualTo(SigningState.ASKING);
+        assertThat(state(solo)).isEqualTo(SigningState.AWAITING_BLOCKS);
         ticks(solo, 60);
         assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+    }
+
+    @Test
+    void aSoleValidatorWithoutAJournalReportsThatItWaitsForBlocksAndHowLong() {
+        Solo solo = new Solo(new TestChain(Duration.ofHours(1), 1), 0);
+        solo.listens = true;
+        solo.clock = solo.clock.plus(Duration.ofHours(2));
+
+        ticks(solo.start(), 280);
+
+        assertThat(solo.signingChanges)
+                .map(SigningChange::text)
+                .containsExactly(
+                        "this validator waits for newer blocks, which could name another validator set, before it signs"
+                                + " (it is a quorum by itself, and by the clock its epoch is over); the wait ends after 70 s"
+                                + " without a new block",
+                        "this validator signs (no other validator's answer is missing)");
+    }
+
+    @Test
+    void eachWaitIsReportedOnceWithItsReasonAndLimit() {
+        Solo solo = asking();
+        solo.listens = true;
+        solo.signingChanges.clear();
+        solo.restart();
+
+        solo.answerHistory(other(solo, 1), Round.GENESIS, nullifies(1)).answerHistory(other(solo, 2), Round.GENESIS);
+        ticks(solo, 48);
+
+        assertThat(solo.signingChanges)
+                .containsExactly(
+                        new SigningChange(SigningState.AWAITING_QUORUM, Reason.STARTED, Optional.empty()),
+                        new SigningChange(
+                                SigningState.AWAITING_REMAINING_ANSWERS,
+                                Reason.QUORUM_ANSWERED,
+                                Optional.of(Duration.ofSeconds(2))),
+                        new SigningChange(
+                                SigningState.DOPPELGANGER_CHECK,
+                                Reason.ANSWERS_SUFFICE,
+                                Optional.of(Duration.ofSeconds(10))),
+                        new SigningChange(SigningState.SIGNING, Reason.NO_DOPPELGANGER, Optional.empty()));
     }
 }

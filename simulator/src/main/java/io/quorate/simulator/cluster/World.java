@@ -4,7 +4,6 @@ import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Verdict;
@@ -424,7 +423,7 @@ final class World implements NodeRoles {
     private void deliver(SimulatedNode from, SimulatedNode to, Message message) {
         statistics.delivered();
         report(observer -> observer.delivered(queue.now(), from.number(), to.number(), message));
-        addToFingerprint(to, from.number() * 31L + MessageKind.of(message).firstByte());
+        addToFingerprint(to, from.number() * 31L + message.kind().firstByte());
         costs.ifPresentOrElse(
                 model -> model.inTurn(to, () -> to.receive(from, message)), () -> to.receive(from, message));
     }

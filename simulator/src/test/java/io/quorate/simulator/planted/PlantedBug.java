@@ -182,7 +182,8 @@ public enum PlantedBug {
             advise("modules.quorum.VoteRules", "hasVoted", PlantedAdvice.No.class)),
     SIGNS_WITHOUT_ASKING(
             "a validator signs before others have sent it its earlier votes",
-            advise("protocol.replica.StartupGuard", "hasEnoughAnswers", PlantedAdvice.Yes.class)),
+            advise("protocol.replica.StartupGuard", "hasQuorumOfAnswers", PlantedAdvice.Yes.class),
+            advise("protocol.replica.StartupGuard", "haveAllAnswered", PlantedAdvice.Yes.class)),
     REPORTED_VOTES_IGNORED(
             "a validator ignores its earlier votes that others send it",
             leaveOut("protocol.replica.KeyGuard", "onResponse", "protocol.replica.ConsensusEffects", "adopt"),
@@ -266,7 +267,11 @@ public enum PlantedBug {
         Map<Class<?>, DynamicType.Builder<?>> builders = new LinkedHashMap<>();
         ClassFileLocator files = ClassFileLocator.ForClassLoader.ofSystemLoader();
         TypePool types = TypePool.Default.of(files);
-        for (MethodRewrite methodRewrite : rewrites) {
+        // The replica's own assertions would stop it before the simulator sees some of the bugs. They are switched off,
+        // because it is the simulator's checks that are tested here.
+        List<MethodRewrite> all = new ArrayList<>(rewrites);
+        all.add(advise("protocol.types.CoreInvariant", "require", PlantedAdvice.Skip.class));
+        for (MethodRewrite methodRewrite : all) {
             Class<?> target = methodRewrite.target();
             DynamicType.Builder<?> builder = builders.get(target);
             if (builder == null) {

@@ -41,20 +41,43 @@ final class JournalBatch {
     private int size;
 
     void add(Entry entry) {
-        if (entry instanceof Entry.Signed signed) {
-            add(SIGNED, StoredForms.encode(signed.vote()));
-        } else if (entry instanceof Entry.Held held) {
-            add(HELD, StoredForms.encode(held.certificate()));
-        } else if (entry instanceof Entry.Stored stored) {
-            add(STORED, StoredForms.encode(stored.block()));
-        } else if (entry instanceof Entry.Accused accused) {
-            add(ACCUSED, StoredForms.encode(accused.evidence()));
-        } else if (entry instanceof Entry.Silenced silenced) {
-            add(SILENCED, Records.key(silenced.epoch()));
-        } else if (entry instanceof Entry.Resumed resumed) {
-            add(RESUMED, Records.key(resumed.round()));
-        } else {
-            add(FLOOR, Records.key(((Entry.Floor) entry).round()));
+        entry.accept(new Encoder());
+    }
+
+    private final class Encoder implements Entry.Visitor {
+        @Override
+        public void onSigned(Entry.Signed entry) {
+            add(SIGNED, StoredForms.encode(entry.vote()));
+        }
+
+        @Override
+        public void onHeld(Entry.Held entry) {
+            add(HELD, StoredForms.encode(entry.certificate()));
+        }
+
+        @Override
+        public void onStored(Entry.Stored entry) {
+            add(STORED, StoredForms.encode(entry.block()));
+        }
+
+        @Override
+        public void onAccused(Entry.Accused entry) {
+            add(ACCUSED, StoredForms.encode(entry.evidence()));
+        }
+
+        @Override
+        public void onSilenced(Entry.Silenced entry) {
+            add(SILENCED, Records.key(entry.epoch()));
+        }
+
+        @Override
+        public void onResumed(Entry.Resumed entry) {
+            add(RESUMED, Records.key(entry.round()));
+        }
+
+        @Override
+        public void onFloor(Entry.Floor entry) {
+            add(FLOOR, Records.key(entry.round()));
         }
     }
 

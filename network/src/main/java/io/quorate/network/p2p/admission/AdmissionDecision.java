@@ -37,7 +37,20 @@ public sealed interface AdmissionDecision {
     record ConsensusOnly(Principal principal) implements AdmissionDecision {
         @Override
         public boolean sends(Message message) {
-            return !(message instanceof Message.SnapshotMessage || message instanceof Message.EvidenceMessage);
+            return switch (message.kind()) {
+                case PROPOSAL,
+                        VOTE,
+                        CERTIFICATE,
+                        TRANSACTIONS,
+                        STATUS,
+                        VOTE_REQUEST,
+                        BLOCK_REQUEST,
+                        RANGE_REQUEST,
+                        BLOCK_RESPONSE,
+                        HISTORY_REQUEST,
+                        HISTORY_RESPONSE -> true;
+                case EVIDENCE, SNAPSHOT -> false;
+            };
         }
 
         @Override

@@ -1,9 +1,9 @@
 package io.quorate.network.p2p.connection;
 
 import io.quorate.protocol.codec.Limits;
-import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.codec.WireCodec;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
 
 /** Encodes and decodes messages. The first byte is the {@link MessageKind}. Thread-safe. */
 public interface MessageCodec {

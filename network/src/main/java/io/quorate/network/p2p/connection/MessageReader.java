@@ -2,8 +2,8 @@ package io.quorate.network.p2p.connection;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.network.limits.ResourceScope;
-import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

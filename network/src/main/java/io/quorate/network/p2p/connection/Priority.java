@@ -1,6 +1,6 @@
 package io.quorate.network.p2p.connection;
 
-import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.types.MessageKind;
 
 /** The three lanes of messages to a peer, the most urgent first. A lane never delays the lanes above it. */
 public enum Priority {

@@ -2,7 +2,7 @@ package io.quorate.network.p2p.connection;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.network.limits.ResourceScope;
-import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.types.MessageKind;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -9,7 +9,7 @@ import io.quorate.network.limits.Resource;
 import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Origin;
 import io.quorate.protocol.codec.Limits;
-import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.types.MessageKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

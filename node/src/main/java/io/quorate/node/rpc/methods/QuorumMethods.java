@@ -116,6 +116,8 @@ final class QuorumMethods {
                 BuildInfo.CURRENT.commit(),
                 reason.isEmpty(),
                 reason,
+                // A fault of the signing takes the place of the reason that this remedy is for.
+                health.signing().isFault() ? Optional.empty() : health.remedy(),
                 health.notReady().isEmpty(),
                 progress == Progress.FINALIZING,
                 progress.name(),

@@ -185,13 +185,23 @@ public final class Inbox {
             transactions = submitted.transactions().size();
         } else if (input instanceof Input.Received received) {
             Message message = received.message();
-            if (message instanceof Message.TransactionsMessage batch) {
-                transactions = batch.transactions().size();
-            } else if (message instanceof Message.BlockResponse response) {
-                transactions = response.block().transactions().size();
-            } else if (message instanceof Message.BlockRequest || message instanceof Message.RangeRequest) {
-                transactions = BULK_PER_STEP; // the answer may need the disk
-            }
+            transactions = switch (message.kind()) {
+                case TRANSACTIONS ->
+                    ((Message.TransactionsMessage) message).transactions().size();
+                case BLOCK_RESPONSE ->
+                    ((Message.BlockResponse) message).block().transactions().size();
+                // The answer may need the disk.
+                case BLOCK_REQUEST, RANGE_REQUEST -> BULK_PER_STEP;
+                case PROPOSAL,
+                        VOTE,
+                        CERTIFICATE,
+                        STATUS,
+                        VOTE_REQUEST,
+                        EVIDENCE,
+                        HISTORY_REQUEST,
+                        HISTORY_RESPONSE,
+                        SNAPSHOT -> 1;
+            };
         }
         return Math.max(1, Math.min(BULK_PER_STEP, transactions));
     }

@@ -185,16 +185,16 @@ public final class VerifierPool implements Observer, AutoCloseable {
 
     /** Whether the message is fast to verify and the limit for event loops allows it. */
     private boolean verifiesInline(ResourceScope scope, Message message) {
-        if (message instanceof Message.VoteMessage) {
-            return inlineVotes.tryCharge(scope, 1);
-        }
-        if (message instanceof Message.CertificateMessage
-                || message instanceof Message.BlockResponse
-                || message instanceof Message.EvidenceMessage
-                || message instanceof Message.HistoryResponse
-                || Ingress.readsState(message)) {
-            return false;
-        }
+        return switch (message.kind()) {
+            case VOTE -> inlineVotes.tryCharge(scope, 1);
+            case CERTIFICATE, BLOCK_RESPONSE, EVIDENCE, HISTORY_RESPONSE -> false;
+            case TRANSACTIONS -> !Ingress.readsState(message);
+            case PROPOSAL, STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, HISTORY_REQUEST, SNAPSHOT ->
+                tryChargeIfShort(scope, message);
+        };
+    }
+
+    private boolean tryChargeIfShort(ResourceScope scope, Message message) {
         if (message.signatureCount() == 0) {
             return true;
         }
@@ -251,12 +251,11 @@ public final class VerifierPool implements Observer, AutoCloseable {
     }
 
     private static Inbox.Lane lane(Message message) {
-        boolean bulk = message instanceof Message.TransactionsMessage
-                || message instanceof Message.HistoryResponse
-                || message instanceof Message.BlockResponse
-                || message instanceof Message.BlockRequest
-                || message instanceof Message.RangeRequest;
-        return bulk ? Inbox.Lane.BULK : Inbox.Lane.CONSENSUS;
+        return switch (message.kind()) {
+            case PROPOSAL, VOTE, CERTIFICATE, STATUS, VOTE_REQUEST, EVIDENCE, HISTORY_REQUEST, SNAPSHOT ->
+                Inbox.Lane.CONSENSUS;
+            case TRANSACTIONS, BLOCK_REQUEST, RANGE_REQUEST, BLOCK_RESPONSE, HISTORY_RESPONSE -> Inbox.Lane.BULK;
+        };
     }
 
     /**

@@ -65,7 +65,7 @@ class InboxTest {
     }
 
     private void offer(String member, Inbox.Lane lane, Message message) {
-        Input input = new Input.Received(new PeerId(member), message, false, new Input.Content.Unverified());
+        Input input = new Input.Received(new PeerId(member), message, false, new Input.Content.Ignored());
         assertThat(inbox.offer(ResourceScope.validatorOf(member).connection(""), lane, input, true, () -> {}))
                 .isTrue();
     }

@@ -1,6 +1,5 @@
-package io.quorate.protocol.codec;
+package io.quorate.protocol.types;
 
-import io.quorate.protocol.types.Message;
 import java.util.List;
 import java.util.Locale;
 
@@ -32,7 +31,8 @@ public enum MessageKind {
         this.number = number;
     }
 
-    int number() {
+    /** The number of the field in {@code wire.proto}. */
+    public int number() {
         return number;
     }
 
@@ -44,37 +44,6 @@ public enum MessageKind {
     /** The first byte of every encoded message of this kind: a protobuf tag. */
     public int firstByte() {
         return number << 3 | LENGTH_DELIMITED;
-    }
-
-    public static MessageKind of(Message message) {
-        if (message instanceof Message.ProposalMessage) {
-            return PROPOSAL;
-        } else if (message instanceof Message.VoteMessage) {
-            return VOTE;
-        } else if (message instanceof Message.CertificateMessage) {
-            return CERTIFICATE;
-        } else if (message instanceof Message.TransactionsMessage) {
-            return TRANSACTIONS;
-        } else if (message instanceof Message.StatusMessage) {
-            return STATUS;
-        } else if (message instanceof Message.VoteRequest) {
-            return VOTE_REQUEST;
-        } else if (message instanceof Message.BlockRequest) {
-            return BLOCK_REQUEST;
-        } else if (message instanceof Message.RangeRequest) {
-            return RANGE_REQUEST;
-        } else if (message instanceof Message.BlockResponse) {
-            return BLOCK_RESPONSE;
-        } else if (message instanceof Message.EvidenceMessage) {
-            return EVIDENCE;
-        } else if (message instanceof Message.HistoryRequest) {
-            return HISTORY_REQUEST;
-        } else if (message instanceof Message.HistoryResponse) {
-            return HISTORY_RESPONSE;
-        } else if (message instanceof Message.SnapshotMessage) {
-            return SNAPSHOT;
-        }
-        throw new IllegalStateException("a message of unknown kind: " + message);
     }
 
     /**

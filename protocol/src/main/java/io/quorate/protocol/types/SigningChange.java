@@ -1,0 +1,43 @@
+package io.quorate.protocol.types;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Tells the operator whether a validator signs now, or what it waits for and how long.
+ *
+ * @param reason why the validator has entered this state
+ * @param limit how long the wait lasts at most; empty if time alone does not end the state
+ */
+public record SigningChange(SigningState state, Reason reason, Optional<Duration> limit) {
+    /** Why a validator enters a state. */
+    public enum Reason {
+        STARTED("the node has started"),
+        SILENCE_ENDED("the epoch in which another node used its key is over"),
+        QUORUM_ANSWERED("a quorum has answered"),
+        QUORUM_ALONE("it is a quorum by itself"),
+        QUORUM_LOST("the validators that have answered are no quorum of the current set"),
+        EPOCH_OVERDUE("it is a quorum by itself, and by the clock its epoch is over"),
+        EPOCH_CURRENT("it has reached an epoch that is not over, or is no longer a quorum by itself"),
+        NO_NEWER_BLOCK("no newer block has arrived"),
+        NO_ANSWER_MISSING("no other validator's answer is missing"),
+        ANSWERS_SUFFICE("it does not wait for further answers"),
+        NO_DOPPELGANGER("it has seen no other node with its key"),
+        DOPPELGANGER_FOUND("it has proof of the other node"),
+        SILENCE_RESTORED("its journal records the other node");
+
+        private final String text;
+
+        Reason(String text) {
+            this.text = text;
+        }
+    }
+
+    /** The line for the log. */
+    public String text() {
+        String wait = limit.map(time -> "; the wait ends after " + time.toSeconds() + " s"
+                        + (state == SigningState.AWAITING_BLOCKS ? " without a new block" : " at most"))
+                .orElse(state == SigningState.AWAITING_QUORUM ? "; the wait has no time limit" : "");
+        return "this validator " + state.text() + " (" + reason.text + ")" + wait;
+    }
+}

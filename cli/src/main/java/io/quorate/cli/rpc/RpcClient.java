@@ -2,6 +2,7 @@ package io.quorate.cli.rpc;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Durations;
 import io.quorate.client.AccessException;
 import io.quorate.client.Consistency;
@@ -77,8 +78,7 @@ public record RpcClient(RpcConnection connection) {
             return call.of(
                     new QuorateClient(connection.within(connection.timeout().plus(wait))));
         } catch (RpcErrorException e) {
-            String line = describe(e);
-            throw OperatorException.failure(line.startsWith(what + " ") ? line : what + ": " + line, e);
+            throw OperatorException.failure(what + ": " + describe(e), e);
         } catch (IOException e) {
             throw unreachable(e);
         }
@@ -111,18 +111,18 @@ public record RpcClient(RpcConnection connection) {
     /** A node's error, with its hints translated to commands and options. */
     public static String describe(RpcErrorException e) {
         // Starts with the ledger's own code if there is one, because the documentation lists those.
-        return e.data("code").map(word -> word + ": ").orElse("")
-                + String.valueOf(e.getMessage())
-                        .replace(
-                                "check with tx.wait",
-                                "see quorate diagnose, and quorate tx "
-                                        + e.data("txId").orElse("ID")
-                                        + e.data("expiryMillis")
-                                                .map(time -> " --expiry " + time)
-                                                .orElse(""))
-                        .replace(
-                                "read with consistency \"stale\"",
-                                "see quorate diagnose; read-only commands accept --consistency stale");
+        return e.data("code").map(word -> word + ": ").orElse("") + e.getMessage() + commandAdvice(e);
+    }
+
+    /** The node's advice names methods and parameters, so this adds the commands and options that correspond to them. */
+    private static String commandAdvice(RpcErrorException e) {
+        if (e.code() == ErrorCode.NOT_FINAL_IN_TIME.number()) {
+            return "; see quorate diagnose, and quorate tx " + e.data("txId").orElse("ID")
+                    + e.data("expiryMillis").map(time -> " --expiry " + time).orElse("");
+        }
+        return e.code() == ErrorCode.STALE.number()
+                ? "; see quorate diagnose; read-only commands accept --consistency stale"
+                : "";
     }
 
     /** The error message for a call without a response. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The assertions of consensus fire when the state is changed in a way that the rules never ask for. */
 class ConsensusInvariantsTest {
-    private static final BlockId BLOCK = new BlockId(Hash.ZERO);
+    private static final BlockId BLOCK = new Samples(1).blockId();
     private static final Subject NOTARIZE = Subject.notarize(Round.of(1, 5), View.ZERO, BLOCK);
 
     private final EpochState epoch = inViewFive();

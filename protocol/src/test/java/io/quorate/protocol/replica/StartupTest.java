@@ -207,7 +207,7 @@ class StartupTest {
         solo.start();
 
         ticks(solo, 39);
-        assertThat(state(solo)).isEqualTo(SigningState.AWAITING_QUORUM);
+        assertThat(state(solo)).isEqualTo(SigningState.AWAITING_REMAINING_ANSWERS);
         ticks(solo, 1);
         assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
     }

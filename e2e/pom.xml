@@ -7,7 +7,7 @@
     <version>0.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>e2e</artifactId>
-  <description>Tests with processes, against the packaged distribution</description>
+  <description>End-to-end tests of whole nodes and of the packaged distribution</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -95,6 +95,7 @@
           </includes>
           <systemPropertyVariables>
             <distribution>${project.basedir}/../cli/target/quorate-${project.version}/quorate-${project.version}</distribution>
+            <quorate.test.insecureKeyEncryption>true</quorate.test.insecureKeyEncryption>
           </systemPropertyVariables>
         </configuration>
         <executions>

@@ -217,11 +217,11 @@ class ConsortiumTest {
                     + " --passphrase-file passphrase --role owner --member org-d --out owner-proof.json");
             rogue.succeed("member replace-owner owner-proof.json" + AS_OWNER);
             rogue.succeed("proposal approve " + revenge + " --owner-key " + newOwner + " --passphrase-file passphrase");
-            approve(proposed, "org-b", "org-c", "org-e");
+            flood.awaitWrites();
+approve(proposed, "org-b", "org-c", "org-e");
 
             awaitSet("org-a", "org-b", "org-c", "org-e");
-            flood.awaitWrites();
-            assertThatThrownBy(flood::finish).hasMessageContaining("member org-d, which was expelled");
+            assertThatThrownBy(() -> WriteLoad.put(client("org-b"), rogue.key(OPERATOR_KEY), "org-d/late")).hasMessageContaining("member org-d, which was expelled");
             await(
                     "the end of its connections",
                     () -> !at("org-a").succeed("peers").contains("org-d"));

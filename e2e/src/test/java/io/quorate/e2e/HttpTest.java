@@ -177,12 +177,12 @@ class HttpTest {
         register("alice", "at-alice");
         cluster.assertSameChain();
 
-        JsonNode error = error("bob", "system.quorum.vote", vote("at-alice", "anything", "yes"));
+        JsonNode error = error("bob", "system.quorum.vote", vote("alice/at-alice", "anything", "yes"));
 
         assertThat(error.path("code").asInt()).isEqualTo(-32006);
         assertThat(error.path("message").asText()).contains("at-alice").contains("vote where it was registered");
-        JsonNode taken = error("bob", "system.register", Map.of("instanceId", "at-alice"));
-        assertThat(taken.path("data").path("code").asText()).isEqualTo("INSTANCE_TAKEN");
+        JsonNode taken = error("bob", "system.register", Map.of("instanceId", "alice/at-alice"));
+        assertThat(taken.path("data").path("code").asText()).isEqualTo("FOREIGN_NAME");
     }
 
     @ParameterizedTest

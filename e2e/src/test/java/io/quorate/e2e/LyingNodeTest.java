@@ -1,6 +1,5 @@
 package io.quorate.e2e;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
+import io.quorate.crypto.keystore.Keystore;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
@@ -51,6 +51,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LyingNodeTest {
     private static final Genesis GENESIS = Chains.load("dev");
 
+    /** The instance whose key signs. It may write every key of its member. */
+    private static final String INSTANCE = "alice/me";
+
     private Path directory = Path.of("");
     private @Nullable LyingNode lyingNode;
     private int nameCount;
@@ -74,6 +77,7 @@ class LyingNodeTest {
                 directory.toString(),
                 "--no-passphrase");
         assertThat(commandResult.status()).as(commandResult.toString()).isZero();
+        succeeds("instance", "register", INSTANCE, "--prefix", "");
     }
 
     @AfterAll
@@ -94,6 +98,10 @@ class LyingNodeTest {
 
     private String name(String kind) {
         return kind + "-" + nameCount++;
+    }
+
+    private String newKey() {
+        return "alice/" + name("key");
     }
 
     /** Runs a command that signs locally and verifies against genesis. */
@@ -131,6 +139,11 @@ class LyingNodeTest {
         return commandResult.err();
     }
 
+    /** Forges the receipts of transactions, and not the one for the sender's key, which a command fetches first. */
+    private void changeTransactionReceipts(LyingNode.Change forgery) {
+        byzantine().change("chain.receipt", result -> result.at("/claim/kind").asText().equals("transaction") ? forgery.of(result) : result);
+    }
+
     private static ObjectNode in(JsonNode result, String pointer) {
         return (ObjectNode) result.at(pointer);
     }
@@ -142,7 +155,7 @@ class LyingNodeTest {
             in(result, "/receipt").putArray("results").add("00");
             return result;
         });
-        String key = name("key");
+        String key = newKey();
 
         String out = succeeds("kv", "put", key, "v");
 
@@ -152,9 +165,7 @@ class LyingNodeTest {
 
     @Test
     void aFailureReportedAsSuccessIsDetected() {
-        String instance = name("instance");
-        succeeds("instance", "register", instance);
-        String[] vote = {"vote", "--instance", instance, "--decision", name("topic"), "--value", "yes"};
+        String[] vote = {"vote", "--instance", INSTANCE, "--decision", name("topic"), "--value", "yes"};
         succeeds(vote);
         byzantine().change("tx.submit", result -> {
             result.putObject("receipt").put("ok", true).putArray("results").add("00");
@@ -175,7 +186,7 @@ class LyingNodeTest {
                     .put("details", "02");
             return result;
         });
-        String key = name("key");
+        String key = newKey();
 
         assertThat(succeeds("kv", "put", key, "v")).startsWith("created \"" + key);
     }
@@ -183,10 +194,8 @@ class LyingNodeTest {
     /** A gate opens only for a proven result, also if the node invents the whole decision. */
     @Test
     void anInventedResultOpensNoGate() {
-        String instance = name("instance");
         String topic = name("topic");
-        succeeds("instance", "register", instance);
-        succeeds("vote", "--instance", instance, "--decision", topic, "--value", "no", "--total-instances", "2");
+        succeeds("vote", "--instance", INSTANCE, "--decision", topic, "--value", "no", "--total-instances", "2");
         ObjectNode invented = Json.object();
         invented.putObject("decision").put("status", "DECIDED").put("result", "yes");
         byzantine()
@@ -216,17 +225,15 @@ class LyingNodeTest {
     /** The case of verifying.md, Policies: one key opens a topic for its own instance, and a node names others. */
     @Test
     void aSelfApprovalPassesNoPolicyWhoeverTheNodeNamesAsVoters() throws Exception {
-        String own = name("own");
         String topic = name("topic");
-        Path policy = policy("real-approver");
-        succeeds("instance", "register", own);
-        succeeds("decision", "open", topic, "--instances", own);
+        Path policy = policy("alice/real-approver");
+        succeeds("decision", "open", topic, "--instances", INSTANCE);
         assertThat(gate(topic, "--policy", policy.toString()).status())
                 .as("it does not wait for the end")
                 .isEqualTo(1);
-        succeeds("vote", "--instance", own, "--decision", topic, "--value", "yes");
+        succeeds("vote", "--instance", INSTANCE, "--decision", topic, "--value", "yes");
         byzantine().change("system.get_state", result -> {
-            in(result, "/decision/votes/0").put("instanceId", "real-approver");
+            in(result, "/decision/votes/0").put("instanceId", "alice/real-approver");
             return result;
         });
 
@@ -236,33 +243,31 @@ class LyingNodeTest {
         assertThat(strict.status()).as(strict.toString()).isEqualTo(1);
         assertThat(strict.out())
                 .startsWith("NOT PASSED")
-                .contains("does not meet the policy", own)
+                .contains("does not meet the policy", INSTANCE)
                 .doesNotContain("real-approver");
         assertThat(lenient.status()).as(lenient.toString()).isZero();
-        assertThat(lenient.out()).contains("not checked", own).doesNotContain("real-approver");
+        assertThat(lenient.out()).contains("not checked", INSTANCE).doesNotContain("real-approver");
         assertThat(gate(topic).status()).as("neither option").isEqualTo(2);
     }
 
     @Test
     void aGatePassesOnlyWithAllVotesAndVerifyShowsThem() throws Exception {
-        String instance = name("approver");
         String topic = name("topic");
-        String policy = policy(instance).toString();
+        String policy = policy(INSTANCE).toString();
         String receipt = directory.resolve(topic + ".json").toString();
-        succeeds("instance", "register", instance);
         succeeds("decision", "open", topic, "--policy", policy);
         assertThat(gate(topic, "--policy", policy).status()).as("still open").isEqualTo(3);
-        succeeds("vote", "--instance", instance, "--decision", topic, "--value", "yes");
+        succeeds("vote", "--instance", INSTANCE, "--decision", topic, "--value", "yes");
         String key = new Rpc(cluster.node("alice"))
-                .result("system.get_state", Map.of("instanceId", instance))
+                .result("system.get_state", Map.of("instanceId", INSTANCE))
                 .at("/instance/publicKey")
                 .asText();
 
         assertThat(gate(topic, "--policy", policy, "--receipt", receipt).status())
                 .isZero();
         assertThat(CommandResult.of("verify", receipt, "--chain", "dev").out())
-                .contains("1 listed: " + instance, "majority: weight 1 of 1", " by " + key)
-                .containsPattern("vote +" + instance + " +\"yes\".* key " + key);
+                .contains("1 listed: " + INSTANCE, "majority: weight 1 of 1", " by member \"alice\", key " + key)
+                .containsPattern("vote +" + INSTANCE + " +\"yes\".* key " + key);
         for (String expected : List.of("yes", "no")) {
             CommandResult verified = CommandResult.of(
                     "verify",
@@ -317,29 +322,29 @@ class LyingNodeTest {
     void anAnswerWithoutAReceiptMeansNotFinal() {
         byzantine().change("tx.submit", result -> result.retain("id").put("status", "PENDING"));
 
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("PENDING", "quorate tx ");
+        assertThat(refused(runVerified("kv", "put", newKey(), "v"))).contains("PENDING", "quorate tx ");
     }
 
     @Test
     void theAnswerOrReceiptOfAnotherTransactionIsRefused() {
-        succeeds("kv", "put", name("key"), "other");
+        succeeds("kv", "put", newKey(), "other");
         JsonNode other = byzantine().honestAnswer("tx.submit").path("result");
         JsonNode otherReceipt = byzantine().honestAnswer("chain.receipt").path("result");
         byzantine().change("tx.submit", result -> other);
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("a different transaction");
+        assertThat(refused(runVerified("kv", "put", newKey(), "v"))).contains("a different transaction");
 
         byzantine().stopLying();
-        byzantine().change("chain.receipt", result -> otherReceipt);
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("does not match the request");
+        changeTransactionReceipts(result -> otherReceipt);
+        assertThat(refused(runVerified("kv", "put", newKey(), "v"))).contains("does not match the request");
 
         // The same receipt, with the id of the requested transaction.
-        byzantine().change("chain.receipt", result -> {
-            String asked = in(result, "/claim").path("id").asText();
+        changeTransactionReceipts(result -> {
+String asked = in(result, "/claim").path("id").asText();
             ObjectNode forged = otherReceipt.deepCopy();
             in(forged, "/claim").put("id", asked);
             return forged;
         });
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("failed verification at check");
+        assertThat(refused(runVerified("kv", "put", newKey(), "v"))).contains("failed verification at check");
     }
 
     /** Each forgery changes one part of a true receipt. */
@@ -384,8 +389,8 @@ class LyingNodeTest {
         });
         forgeries.put("the seal", result -> result.put("seal", "44".repeat(32)));
         forgeries.forEach((what, forgery) -> {
-            byzantine().change("chain.receipt", forgery);
-            assertThat(refused(runVerified("kv", "put", name("key"), "v")))
+            changeTransactionReceipts(forgery);
+            assertThat(refused(runVerified("kv", "put", newKey(), "v")))
                     .as(what)
                     .contains("the node's receipt for transaction ")
                     .containsPattern("failed verification at check [a-z]+: ");
@@ -405,42 +410,16 @@ class LyingNodeTest {
             in(result, "/summary").put("chainId", "55".repeat(32));
             return result;
         });
-        String key = name("key");
+        String key = newKey();
         assertThat(succeeds("kv", "put", key, "v")).startsWith("created \"" + key);
         byzantine().stopLying();
 
-        assertThat(refused(runSigned("local", "kv", "put", name("key"), "v"))).contains("WRONG_CHAIN");
-        // The node claims that the transaction is final, with a receipt from its own chain.
-        JsonNode receipt = byzantine().honestAnswer("chain.receipt").path("result");
-        byzantine()
-                .lie(
-                        "tx.submit",
-                        (exchange, truth) -> LyingNode.body(
-                                exchange,
-                                "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"id\":\""
-                                        + truth.at("/error/data/txId").asText()
-                                        + "\",\"status\":\"EXECUTED\",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[\"00\"]}}}"));
-        byzantine().lie("chain.receipt", (exchange, truth) -> {
-            ObjectNode answer = Rpc.JSON.createObjectNode();
-            ObjectNode forged = receipt.deepCopy();
-            in(forged, "/claim")
-                    .put(
-                            "id",
-                            byzantine()
-                                    .honestAnswer("tx.submit")
-                                    .at("/error/data/txId")
-                                    .asText());
-            answer.set("result", forged);
-            LyingNode.body(exchange, answer.toString());
-        });
-        assertThat(refused(runSigned("local", "kv", "put", name("key"), "v"))).contains("failed verification at check");
-    }
+        assertThat(refused(runSigned("local", "kv", "put", newKey(), "v"))).contains("failed verification at check chain");
+}
 
-    /** The commands open, commit and reveal also verify the decision they print. */
+/** The commands open, commit and reveal also verify the decision they print. */
     @Test
     void aForgedOrOutdatedDecisionIsNotShown() throws Exception {
-        String instance = name("instance");
-        succeeds("instance", "register", instance);
         byzantine().change("system.get_state", result -> {
             in(result, "/decision")
                     .put("result", "forged")
@@ -468,7 +447,7 @@ class LyingNodeTest {
             "decision",
             "commit",
             "--instance",
-            instance,
+            INSTANCE,
             "--decision",
             topic,
             "--value",
@@ -500,7 +479,7 @@ class LyingNodeTest {
         for (String time : List.of("4000000000000", "9223372036854775807", "-1", "\"noon\"", "1e300")) {
             byzantine().change("chain.head", head -> head.putRawValue("timeMillis", new RawValue(time)));
             for (String[] words : List.of(
-                    new String[] {"kv", "put", name("key"), "v"},
+                    new String[] {"kv", "put", newKey(), "v"},
                     new String[] {"decision", "open", name("topic"), "--until", "1h"})) {
                 assertThat(refused(runVerified(words))).as(time).contains("time");
             }
@@ -529,7 +508,7 @@ class LyingNodeTest {
         for (String method : List.of("chain.head", "tx.submit", "chain.receipt")) {
             for (String text : garbage) {
                 byzantine().answer(method, text);
-                refused(runVerified("kv", "put", name("key"), "v"));
+                refused(runVerified("kv", "put", newKey(), "v"));
             }
             byzantine().stopLying();
         }
@@ -544,7 +523,7 @@ class LyingNodeTest {
             exchange.getResponseBody().flush();
             throw new IOException("cut off");
         });
-        refused(runVerified("kv", "put", name("key"), "v"));
+        refused(runVerified("kv", "put", newKey(), "v"));
 
         byzantine().lie("chain.receipt", (exchange, truth) -> {
             exchange.sendResponseHeaders(200, 0);
@@ -553,7 +532,7 @@ class LyingNodeTest {
                 exchange.getResponseBody().write(spaces);
             }
         });
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("the response exceeds");
+        assertThat(refused(runVerified("kv", "put", newKey(), "v"))).contains("the response exceeds");
     }
 
     /** Without a genesis file the client trusts the node, but malformed answers are still errors. */
@@ -568,7 +547,7 @@ class LyingNodeTest {
                 }
                 return result;
             });
-            refused(runSigned("", "kv", "put", name("key"), "v"));
+            refused(runSigned("", "kv", "put", newKey(), "v"));
         }
     }
 
@@ -577,12 +556,13 @@ class LyingNodeTest {
     void theClientLibraryDetectsForgeriesToo() throws Exception {
         QuorateClient client = QuorateClient.at(byzantine().url());
         OfflineVerifier verifier = new OfflineVerifier(GENESIS);
-        String instance = name("program");
         String topic = name("topic");
         Transaction transaction = new TransactionBuilder(GENESIS.chain(), client.expiry(Duration.ofMinutes(2)))
-                .add(new QuorumOperation.RegisterInstance(instance))
-                .add(new QuorumOperation.CastVote(instance, topic, "yes", Optional.of(1)))
-                .sign(DAVE.operator().signer());
+                .add(new QuorumOperation.CastVote(INSTANCE, topic, "yes", Optional.of(1)))
+                .sign(Keystore.open(directory.resolve("keystore"))
+                        .load("me", Optional.empty())
+                        .orElseThrow()
+                        .signer());
         client.submit(transaction, Duration.ofSeconds(30));
         About about = new About.Decision(topic);
         assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))

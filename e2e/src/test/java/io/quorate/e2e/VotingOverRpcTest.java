@@ -97,7 +97,7 @@ class VotingOverRpcTest {
                         "commitment 1 on \"chair\"",
                         "commitment 2 on \"chair\"",
                         "decided: \"red\"",
-                        "registered dora",
+                        "registered alice/dora",
                         "final in block",
                         "registered alice/ci",
                         "by member \"alice\"",
@@ -111,7 +111,7 @@ class VotingOverRpcTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void clientsVerifyFromTheTrustedBlock(@TempDir Path keys) throws Exception {
-        Keystore.open(keys).store("own", DevelopmentKeys.FERDIE.operator(), Optional.empty());
+        Keystore.open(keys).store("own", DevelopmentKeys.ALICE.operator(), Optional.empty());
         succeeds("instance register pinning");
         succeeds("vote --instance pinning --decision pinned --value yes --total-instances 1");
         JsonNode head = new Rpc(cluster.node("alice")).result("chain.head", Map.of());
@@ -215,7 +215,7 @@ class VotingOverRpcTest {
         assertThat(generated.status()).as(generated.toString()).isZero();
         String own = " --key-file " + file("own/keystore/own.json");
         succeeds("instance register owned" + own);
-        succeeds("instance register tardy" + own);
+        succeeds("instance register tardy");
         succeeds("decision open vault --secret --total-instances 1 --commits-until 10s --reveals-until 10m" + own);
         String ballot = " --instance owned --decision vault" + own + " --ballots ";
         assertThat(succeeds("decision commit --value gold" + ballot + file("kept")))
@@ -233,8 +233,7 @@ class VotingOverRpcTest {
                         .equals("EXPIRED"));
 
         assertThat(fails("decision reveal" + brief)).contains("DECISION_CLOSED");
-        assertThat(fails("decision commit --instance tardy --decision vault --value gold --ballots " + file("late")
-                        + own))
+        assertThat(fails("decision commit --instance tardy --decision vault --value gold --ballots " + file("late")))
                 .contains("TOO_LATE");
         // A reveal must have the committed value.
         assertThat(fails("decision reveal" + ballot + file("forged"))).contains("INVALID_REVEAL");
@@ -306,7 +305,7 @@ class VotingOverRpcTest {
         assertThat(open.status()).as(open.toString()).isEqualTo(3);
         assertThat(open.out())
                 .startsWith("TIMED OUT: no outcome of \"ship\" is known after 0s: \"ship\" is OPEN, votes: 1\n")
-                .containsPattern("vote +gatekeeper +\"no\"");
+                .containsPattern("vote +alice/gatekeeper +\"no\"");
         assertThat(failed.status()).as(failed.err()).isEqualTo(4);
         assertThat(refused.status()).as(refused.toString()).isEqualTo(1);
         assertThat(refused.out()).startsWith("NOT PASSED: \"sink\" is decided: \"no\", not \"yes\"\n");

@@ -218,10 +218,11 @@ class ConsortiumTest {
             rogue.succeed("member replace-owner owner-proof.json" + AS_OWNER);
             rogue.succeed("proposal approve " + revenge + " --owner-key " + newOwner + " --passphrase-file passphrase");
             flood.awaitWrites();
-approve(proposed, "org-b", "org-c", "org-e");
+            approve(proposed, "org-b", "org-c", "org-e");
 
             awaitSet("org-a", "org-b", "org-c", "org-e");
-            assertThatThrownBy(() -> WriteLoad.put(client("org-b"), rogue.key(OPERATOR_KEY), "org-d/late")).hasMessageContaining("member org-d, which was expelled");
+            assertThatThrownBy(() -> WriteLoad.put(client("org-b"), rogue.key(OPERATOR_KEY), "org-d/late"))
+                    .hasMessageContaining("member org-d, which was expelled");
             await(
                     "the end of its connections",
                     () -> !at("org-a").succeed("peers").contains("org-d"));

@@ -141,7 +141,11 @@ class LyingNodeTest {
 
     /** Forges the receipts of transactions, and not the one for the sender's key, which a command fetches first. */
     private void changeTransactionReceipts(LyingNode.Change forgery) {
-        byzantine().change("chain.receipt", result -> result.at("/claim/kind").asText().equals("transaction") ? forgery.of(result) : result);
+        byzantine()
+                .change(
+                        "chain.receipt",
+                        result ->
+                                result.at("/claim/kind").asText().equals("transaction") ? forgery.of(result) : result);
     }
 
     private static ObjectNode in(JsonNode result, String pointer) {
@@ -339,7 +343,7 @@ class LyingNodeTest {
 
         // The same receipt, with the id of the requested transaction.
         changeTransactionReceipts(result -> {
-String asked = in(result, "/claim").path("id").asText();
+            String asked = in(result, "/claim").path("id").asText();
             ObjectNode forged = otherReceipt.deepCopy();
             in(forged, "/claim").put("id", asked);
             return forged;
@@ -414,10 +418,11 @@ String asked = in(result, "/claim").path("id").asText();
         assertThat(succeeds("kv", "put", key, "v")).startsWith("created \"" + key);
         byzantine().stopLying();
 
-        assertThat(refused(runSigned("local", "kv", "put", newKey(), "v"))).contains("failed verification at check chain");
-}
+        assertThat(refused(runSigned("local", "kv", "put", newKey(), "v")))
+                .contains("failed verification at check chain");
+    }
 
-/** The commands open, commit and reveal also verify the decision they print. */
+    /** The commands open, commit and reveal also verify the decision they print. */
     @Test
     void aForgedOrOutdatedDecisionIsNotShown() throws Exception {
         byzantine().change("system.get_state", result -> {

@@ -296,7 +296,7 @@ public final class ConsensusAnswers {
             @Doc("the full balance") long budget) {}
 
     public record IsolatedMember(
-            String member,
+            @Doc("its name") String member,
 
             @Doc("the modules that its rejected transactions call")
             List<String> modules) {}

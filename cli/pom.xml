@@ -82,6 +82,16 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Otherwise every encrypted key of a test costs a full scrypt. The tests of crypto cover the real cost. -->
+            <quorate.test.insecureKeyEncryption>true</quorate.test.insecureKeyEncryption>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- The jar's time is its build's: scripts/quorate compares it with the sources'. -->

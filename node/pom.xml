@@ -104,6 +104,16 @@
     </resources>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Otherwise every encrypted key of a test costs a full scrypt. The tests of crypto cover the real cost. -->
+            <quorate.test.insecureKeyEncryption>true</quorate.test.insecureKeyEncryption>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- The command line's tests use this module's test servers. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -7,11 +7,15 @@ import com.google.protobuf.Int64Value;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.keystore.KeyPurpose;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.Settings;
+import io.quorate.node.rpc.CounterChain;
 import io.quorate.node.rpc.CounterModule;
-import io.quorate.node.rpc.CounterNode;
 import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
@@ -32,30 +36,33 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands with a third party's module. */
 class ModuleCommandsTest {
-    private static Optional<CounterNode> started = Optional.empty();
+    private static InProcessCluster cluster;
 
     @BeforeAll
     static void start(@TempDir Path base) throws Exception {
-        started = Optional.of(CounterNode.start(base));
+        cluster = CounterChain.in(base).start();
     }
 
     @AfterAll
     static void stop() {
-        started.ifPresent(CounterNode::close);
+        cluster.close();
     }
 
     @TempDir
     private Path directory = Path.of("");
 
-    private final CounterNode counter = started.orElseThrow();
+    private final ClusterNode counter = cluster.node("alice");
 
     /** Runs a command line, in which DIR, RPC, CHAIN and KEY stand for the directory and for those options. */
     private CommandResult run(String line) {
         String[] words = Stream.of(line.split(" "))
                 .map(word -> switch (word) {
-                    case "RPC" -> "--rpc=" + counter.url();
-                    case "CHAIN" -> "--chain=" + counter.genesisFile();
-                    case "KEY" -> "--key-file=" + directory.resolve("keystore/me.json");
+                    case "RPC" -> "--rpc=" + counter.rpcUrl();
+                    case "CHAIN" -> "--chain=" + cluster.genesisFile();
+                    case "KEY" ->
+                        "--key-file="
+                                + NodeKeys.directory(cluster.basePath("alice"))
+                                        .resolve(KeyPurpose.OPERATOR.id() + ".json");
                     default -> word.replace('\'', '"').replace("DIR", directory.toString());
                 })
                 .toArray(String[]::new);

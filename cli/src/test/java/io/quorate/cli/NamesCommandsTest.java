@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.rpc.CounterNode;
-import io.quorate.protocol.types.Access;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.rpc.CounterChain;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,23 +24,23 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** members.md, Names: commands and RPC on a chain that only its member alice may write to. */
+/** members.md, Names: commands and RPC on a chain that is not for development, and whose only member is alice. */
 class NamesCommandsTest {
-    private static Optional<CounterNode> started = Optional.empty();
+    private static InProcessCluster cluster;
 
     @TempDir
     private Path directory = Path.of("");
 
-    private final CounterNode node = started.orElseThrow();
+    private final ClusterNode node = cluster.node("alice");
 
     @BeforeAll
     static void start(@TempDir Path base) throws Exception {
-        started = Optional.of(CounterNode.start(base, Access.MEMBERS));
+        cluster = CounterChain.in(base).production().start();
     }
 
     @AfterAll
     static void stop() {
-        started.ifPresent(CounterNode::close);
+        cluster.close();
     }
 
     @BeforeEach
@@ -61,9 +60,11 @@ class NamesCommandsTest {
 
     /** Runs a command line against the node. DIR is the directory; CHAIN, KEY and NEXT stand for options. */
     private CommandResult run(String line) {
-        return CommandResult.of(Stream.concat(Stream.of(line.split(" ")), Stream.of("--rpc=" + node.url()))
+        return CommandResult.of(Stream.concat(
+                        Stream.of(line.split(" ")),
+                        Stream.of("--rpc=" + node.rpcUrl(), "--rpc-token-file=" + cluster.tokenFile("alice")))
                 .map(word -> switch (word) {
-                    case "CHAIN" -> "--chain=" + node.genesisFile();
+                    case "CHAIN" -> "--chain=" + cluster.genesisFile();
                     case "KEY" -> "--key-file=" + directory.resolve("keystore/me.json");
                     case "NEXT" -> "--key-file=" + directory.resolve("keystore/next.json");
                     default -> word.replace('\'', '"').replace("DIR", directory.toString());
@@ -107,7 +108,7 @@ class NamesCommandsTest {
     void theGatePassesForThePolicysElectorsAndNotForAKeyThatApprovesItself() throws IOException {
         Files.writeString(directory.resolve("policy.json"), """
                 {"chain": "%s", "electors": ["alice/qa", "alice/security"], "quorum": "majority"}""".formatted(
-                        GenesisFormat.read(node.genesisFile()).chain().hash()));
+                        GenesisFormat.read(cluster.genesisFile()).chain().hash()));
         output("instance register qa");
         output("instance register security");
         output("instance register builder --prefix build- KEY");
@@ -188,7 +189,7 @@ class NamesCommandsTest {
 
     @Test
     void anOperatorRegistersAKeyThatItNeverSees() {
-        String owner = DevelopmentKeys.ALICE.operator().publicKey().toHex();
+        String owner = cluster.keys("alice").owner().publicKey().toHex();
         for (String member : List.of("alice", "bob")) {
             CommandResult proved = CommandResult.of(
                     "member",

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.FileTrees;
 import io.quorate.node.runtime.FileTrees.Links;
-import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;
 import io.quorate.node.runtime.StoppedNode;
 import java.io.IOException;
@@ -51,11 +51,13 @@ class ReadOnlyCommandsTest {
 
     @BeforeAll
     static void runANode() throws Exception {
-        LocalNodes nodes = new LocalNodes(original);
+        InProcessCluster.Builder dev = InProcessCluster.in(original)
+                .developmentChain("dev")
+                .setting("base-path", original.resolve("alice").toString());
         // The second run leaves its block in the write-ahead log, which a writer would recover.
         for (String halt : List.of("2", "3")) {
-            try (Node node = LocalNodes.start(
-                    nodes.config(DevelopmentKeys.ALICE, Map.of("chain", "dev", "halt-height", halt)))) {
+            try (InProcessCluster cluster = dev.prepare()) {
+                Node node = cluster.start("alice", Map.of("halt-height", halt)).node();
                 node.halted().get(2, TimeUnit.MINUTES);
                 if (halt.equals("2")) {
                     node.takeSnapshot().get(2, TimeUnit.MINUTES);

@@ -8,8 +8,8 @@ import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.Ledger;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
-import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -68,8 +68,12 @@ class TrustedBlockTest {
         try (History history = new History("honest")) {
             honest = history.joined.toString();
         }
-        try (Node node = LocalNodes.start(
-                new LocalNodes(directory).config(DevelopmentKeys.ALICE, Map.of("chain", "dev", "halt-height", "4")))) {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).developmentChain("dev").prepare()) {
+            Node node = cluster.start(
+                            "alice",
+                            Map.of("base-path", directory.resolve("alice").toString(), "halt-height", "4"))
+                    .node();
             node.halted().get(2, TimeUnit.MINUTES);
             for (int height = 0; height <= 4; height++) {
                 FORK.add(Pin.of(node.blocks().header(new Height(height)).orElseThrow()));

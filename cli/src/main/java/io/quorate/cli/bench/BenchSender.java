@@ -12,7 +12,6 @@ import java.util.HexFormat;
  */
 record BenchSender(Signer signer, String prefix) {
     private static final String BENCH = "bench/";
-    private static final int NAME_DIGITS = 16;
 
     /**
      * A sender that writes where its key may.

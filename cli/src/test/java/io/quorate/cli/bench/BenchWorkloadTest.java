@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.cli.bench.BenchWorkload.Shape;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.Ledger;
 import io.quorate.modules.values.KvOperation.PutValue;
 import io.quorate.protocol.types.BlockTime;
@@ -16,7 +17,6 @@ import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -28,13 +28,14 @@ class BenchWorkloadTest {
                 new Shape(valueBytes, operations, 700),
                 CHAIN,
                 () -> new BlockTime(1_234),
-                Stream.generate(() -> new BenchSender(
-                                SignatureSchemes.ed25519()
-                                        .signer(SignatureSchemes.ed25519().generateSeed(new SecureRandom())),
-                                "acme/bench/" + UUID.randomUUID() + "/"))
-                        .limit(senders)
-                        .toList(),
+                Stream.generate(BenchWorkloadTest::sender).limit(senders).toList(),
                 new SecureRandom());
+    }
+
+    private static BenchSender sender() {
+        Signer signer =
+                SignatureSchemes.ed25519().signer(SignatureSchemes.ed25519().generateSeed(new SecureRandom()));
+        return new BenchSender(signer, "acme/" + signer.publicKey().toHex() + "/");
     }
 
     @Test
@@ -63,7 +64,7 @@ class BenchWorkloadTest {
         Set<String> keys = new HashSet<>();
         for (int i = 0; i < 1_000; i++) {
             Transaction transaction = benchWorkload.transaction();
-            String own = "bench/" + transaction.sender().toHex().substring(0, 16) + "/";
+            String own = "acme/" + transaction.sender().toHex() + "/";
             assertThat(transaction.operations()).hasSize(10);
             for (byte[] bytes : transaction.operations()) {
                 PutValue put = (PutValue) Ledger.operation(bytes);

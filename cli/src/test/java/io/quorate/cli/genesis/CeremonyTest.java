@@ -136,10 +136,8 @@ class CeremonyTest {
     }
 
     @Test
-    void onlyADevelopmentChainMayBeOpen() {
-        assertThat(fail("genesis new --member @a.json --access open")).contains("only a development chain may be open");
-        assertThat(succeed("genesis new --development 1 --access members")).contains("\"access\" : \"members\"");
-        assertThat(succeed("genesis new --development 1 --member @a.json=7")).contains("\"open\"", "\"stake\" : 7");
+    void aDevelopmentChainMayHaveFurtherFounders() {
+        assertThat(succeed("genesis new --development 1 --member @a.json=7")).contains("\"alice\"", "\"stake\" : 7");
     }
 
     @Test

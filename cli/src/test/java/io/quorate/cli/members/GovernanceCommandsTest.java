@@ -7,6 +7,7 @@ import io.quorate.api.json.Json;
 import io.quorate.cli.CommandResult;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.network.LogCapture;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.rpc.CounterModule;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,24 +29,25 @@ class GovernanceCommandsTest {
     @TempDir
     private static Path directory = Path.of("");
 
-    private static LocalMembers net;
+    private static InProcessCluster cluster;
+    private static MemberCommandLines net;
     private static LogCapture log;
 
     @BeforeAll
     static void start() throws Exception {
         log = new LogCapture("quorate.governance", Level.INFO);
-        net = new LocalMembers(directory, "a", "b", "c");
-        net.start("a", Map.of());
-        net.start("b", Map.of());
-        net.start("c", Map.of("halt-height", "1000000"));
-        for (String name : new String[] {"a", "b", "c"}) {
-            net.await("blocks at " + name, () -> net.node(name).durable().number() > 3);
-        }
+        cluster = InProcessCluster.in(directory)
+                .validators("a", "b", "c")
+                .absent("c")
+                .start();
+        cluster.start("c", Map.of("halt-height", "1000000"));
+        cluster.awaitBlocks(3);
+        net = new MemberCommandLines(cluster, directory);
     }
 
     @AfterAll
     static void stop() {
-        net.close();
+        cluster.close();
         log.close();
     }
 
@@ -100,7 +102,7 @@ class GovernanceCommandsTest {
 
     @Test
     void anOperatorKeyCannotSignForTheOwner() {
-        assertThat(net.error("validator leave --owner-key DIR/a/keystore/operator.json @a"))
+        assertThat(net.error("validator leave --owner-key DIR/nodes/a/keystore/operator.json @a"))
                 .contains("is not the owner key of member a");
     }
 
@@ -157,15 +159,18 @@ class GovernanceCommandsTest {
                         "counter version 1",
                         "not ready: a, b, c",
                         "this node is not ready");
-        net.await("the metric", () -> net.node("b").scrape().contains("upgrade_ready{member=\"c\"} 0"));
-        assertThat(net.node("b").scrape()).contains("upgrade_time_seconds{name=\"count\"} 4.1024448E9");
+        cluster.await(
+                "the metric is there",
+                () -> cluster.node("b").node().scrape().contains("upgrade_ready{member=\"c\"} 0"));
+        assertThat(cluster.node("b").node().scrape()).contains("upgrade_time_seconds{name=\"count\"} 4.1024448E9");
         assertThat(log.lines())
                 .anyMatch(line -> line.startsWith("upgrade count begins") && line.endsWith("not ready: a, b, c"));
 
         pass("--cancel-upgrade count");
 
         assertThat(net.output("status @b")).doesNotContain("upgrade");
-        net.await("the metric to go", () -> !net.node("b").scrape().contains("upgrade_ready{"));
+        cluster.await(
+                "the metric is gone", () -> !cluster.node("b").node().scrape().contains("upgrade_ready{"));
     }
 
     @Test
@@ -175,10 +180,11 @@ class GovernanceCommandsTest {
         assertThat(pass("--replace-owner DIR/c-owner-proof.json")).contains("replace the owner key of c by " + owner);
         assertThat(net.error("validator leave +c @b")).contains("was revoked");
 
-        net.newMember("d");
+        net.output(
+                "member new --no-passphrase --name d --owner-key DIR/owners/d.json --base-path DIR/nodes/d --out DIR/d.json");
         assertThat(pass("--admit DIR/d.json --stake 100")).contains("admit member d with stake 100");
-        net.start("d", Map.of());
-        assertThat(net.output("validator join --base-path DIR/d --no-passphrase @a"))
+        cluster.start("d");
+        assertThat(net.output("validator join --base-path DIR/nodes/d --no-passphrase @a"))
                 .containsPattern("is active from epoch \\d+");
         net.awaitOutput("member list @d", "^d +active +active +100 +100 ");
 
@@ -186,7 +192,7 @@ class GovernanceCommandsTest {
         assertThat(net.output("proposal approve +b @a " + expel)).contains("missing:  c, d");
         net.output("proposal approve +d @a " + expel);
 
-        assertThat(net.error("kv put c/colour red --key-file DIR/c/keystore/operator.json @a"))
+        assertThat(net.error("kv put c/colour red --key-file DIR/nodes/c/keystore/operator.json @a"))
                 .contains("expelled");
         net.awaitOutput("validator status @d", "^epoch \\d+, power 300,");
         assertThat(net.output("member list @d")).containsPattern("(?m)^c +expelled ");

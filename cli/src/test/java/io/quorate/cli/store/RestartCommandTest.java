@@ -10,6 +10,7 @@ import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.SetParameters;
 import io.quorate.chain.proto.MembersProto.Role;
@@ -23,16 +24,15 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.LedgerQueries;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvOperation;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.GenesisFile;
-import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.NodeKeys;
-import io.quorate.node.config.Settings;
-import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.journal.JournalLimits;
@@ -40,7 +40,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,11 +67,12 @@ class RestartCommandTest {
         writeMemberFile("eve", DevelopmentKeys.EVE);
         succeed("genesis new --development 1 --block-interval 50ms --out @old.json");
         for (String snapshot : List.of("early", "last")) {
-            try (Node node = start("alice", "old.json", "old")) {
-                put(node, snapshot);
+            try (ClusterNode node = start("alice", "old.json", "old")) {
+                put(node, "alice", snapshot);
                 // Together, these are more than is copied at a time.
                 put(
                         node,
+                        "alice",
                         IntStream.range(0, 20)
                                 .mapToObj(number -> snapshot + number)
                                 .toArray(String[]::new));
@@ -99,13 +99,16 @@ class RestartCommandTest {
         assertThat(directory.resolve("new/restarting")).doesNotExist();
         succeed("verify --base-path @new --chain @last.json");
 
-        try (Node node = start("bob", "last.json", "new")) {
-            put(node, "after");
-            LedgerQueries state = new LedgerQueries(node.blocks().state());
-            assertThat(List.of("early", "last9", "after"))
+        try (ClusterNode node = start("bob", "last.json", "new")) {
+            put(node, "bob", "after");
+            LedgerQueries state = new LedgerQueries(node.node().blocks().state());
+            assertThat(List.of("alice/early", "alice/last9", "bob/after"))
                     .allMatch(key -> state.value(key).isPresent());
             ChainId old = GenesisFile.read(directory.resolve("old.json")).chain();
-            assertThat(node.submit(transaction(old, "pending")).get())
+            Transaction pending = new TransactionBuilder(
+                            old, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5)))
+                    .sign(DevelopmentKeys.BOB.operator().signer());
+            assertThat(node.node().submit(pending).get())
                     .hasValueSatisfying(refusal -> assertThat(refusal.message()).contains("chain"));
         }
         succeed("verify --base-path @new --chain @last.json");
@@ -175,7 +178,7 @@ class RestartCommandTest {
     @Test
     void aMemberFileUnderAnOldNameReplacesTheOwnerKeyAndKeepsTheAccount() throws Exception {
         writeMemberFile("alice", DevelopmentKeys.FERDIE);
-        PublicKey first = DevelopmentKeys.ALICE.operator().publicKey();
+        PublicKey first = DevelopmentKeys.ALICE.owner().publicKey();
         PublicKey owner = DevelopmentKeys.FERDIE.key(KeyPurpose.OWNER).publicKey();
         String source = " --old-chain @old.json --in @last";
 
@@ -183,9 +186,9 @@ class RestartCommandTest {
                 .containsPattern("changed +alice")
                 .contains(owner + " replaces " + first);
         succeed("restart apply" + source + " --chain @rekeyed.json --base-path @rekeyed");
-        try (Node node = start("ferdie", "rekeyed.json", "rekeyed")) {
-            put(node, "after");
-            Members members = new Members(node.blocks().state());
+        try (ClusterNode node = start("ferdie", "rekeyed.json", "rekeyed")) {
+            put(node, "alice", "after");
+            Members members = new Members(node.node().blocks().state());
 
             assertThat(members.ofAccount(first).orElseThrow().getOwner()).isEqualTo(Members.bytes(owner));
             assertThat(members.sender(first)).isInstanceOf(Sender.Revoked.class);
@@ -213,7 +216,7 @@ class RestartCommandTest {
                 .setMaxBytes(1 << 20)
                 .build()
                 .toByteString();
-        try (Node node = start("alice", "governed.json", "governed")) {
+        try (ClusterNode node = start("alice", "governed.json", "governed")) {
             BlockTime expiry = new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5));
             OwnerAction.Builder approval = OwnerAction.newBuilder();
             SetParameters.Builder change = approval.getApproveBuilder()
@@ -223,19 +226,18 @@ class RestartCommandTest {
                     .getSetParametersBuilder();
             change.getParametersBuilder().setBlockIntervalMillis(70);
             change.addSettingsBuilder().setModule("kv").setSettings(settings);
-            Signer alice = DevelopmentKeys.ALICE.operator().signer();
-            ChainId chain = node.genesis().chain();
+            Signer alice = DevelopmentKeys.ALICE.owner().signer();
+            ChainId chain = node.node().genesis().chain();
             Transaction request = new TransactionBuilder(chain, expiry)
                     .add(OwnerRequests.operation(OwnerRequests.sign(
                             OwnerRequests.of(chain, "alice", 1, expiry, List.of(approval.build())), alice)))
                     .sign(alice);
-            assertThat(node.submit(request).get()).isEmpty();
-            node.whenFinal(request.id()).get(2, TimeUnit.MINUTES);
+            node.submit(request).get(2, TimeUnit.MINUTES);
             // Each write waits for a block, until the epoch has ended.
-            while (new Configuration(node.genesis(), node.blocks().state())
+            while (new Configuration(node.node().genesis(), node.node().blocks().state())
                     .pending()
                     .hasParameters()) {
-                put(node, "waiting");
+                put(node, "alice", "waiting");
             }
         }
         String source = " --old-chain @governed.json --in @governed.snapshot";
@@ -257,28 +259,19 @@ class RestartCommandTest {
                         .memberFile(name, keys.key(KeyPurpose.OWNER), List.of())));
     }
 
-    private static Node start(String key, String chain, String base) {
-        Map<String, String> settings =
-                new HashMap<>(Map.of("validator", "true", "listen-addr", "127.0.0.1", "port", "0"));
-        settings.put("development-key", key);
-        settings.put("chain", directory.resolve(chain).toString());
-        settings.put("base-path", directory.resolve(base).toString());
-        NodeConfig config = NodeConfig.of(Settings.of(Optional.empty(), Map.of(), settings), Map.of());
-        return Node.start(config, () -> NodeKeys.load(config, Map.of()));
+    private static ClusterNode start(String key, String chain, String base) throws IOException {
+        return new ClusterNode(InProcessCluster.in(directory.resolve("cluster"))
+                .developmentChain(directory.resolve(chain).toString())
+                .prepare()
+                .config(key, Map.of("base-path", directory.resolve(base).toString())));
     }
 
-    private static void put(Node node, String... keys) throws Exception {
+    private static void put(ClusterNode node, String member, String... keys) throws Exception {
         for (String key : keys) {
-            Transaction transaction = transaction(node.genesis().chain(), key);
-            assertThat(node.submit(transaction).get()).isEmpty();
-            node.whenFinal(transaction.id()).get(2, TimeUnit.MINUTES);
+            Operation put =
+                    new KvOperation.PutValue(member + "/" + key, Bytes.ofText("v".repeat(32_000)), Optional.empty());
+            assertThat(node.submit(put).get(2, TimeUnit.MINUTES).result()).isInstanceOf(TransactionResult.Ok.class);
         }
-    }
-
-    private static Transaction transaction(ChainId chain, String key) {
-        return new TransactionBuilder(chain, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5)))
-                .add(new KvOperation.PutValue(key, Bytes.ofText("v".repeat(32_000)), Optional.empty()))
-                .sign(DevelopmentKeys.DAVE.operator().signer());
     }
 
     /** Runs a command line, in which an at sign begins the name of a file. */

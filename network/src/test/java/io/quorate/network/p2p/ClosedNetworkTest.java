@@ -65,6 +65,19 @@ class ClosedNetworkTest {
     }
 
     @Test
+    void fiveMembersThatKnowOneBootnodeFindEachOther() throws IOException {
+        AdmissionPolicy policy = closed(true, 1, 2, 3, 4, 5);
+        TestPeer first = start(1, policy);
+        for (int number = 2; number <= 5; number++) {
+            dialling(first, number, policy);
+        }
+
+        for (TestPeer one : started) {
+            started.stream().filter(other -> other != one).forEach(one::awaitConnected);
+        }
+    }
+
+    @Test
     void anUnknownNodeIsToldTheCommandAndRetriesUntilItIsAdmitted() throws IOException {
         TestPeer member = start(1, closed(true, 1));
         TestPeer unknown = dialling(member, 2, AdmissionPolicy.OPEN);
@@ -192,7 +205,7 @@ class ClosedNetworkTest {
     @Test
     void anOpenNodeServesThePublicButDoesNotPassOnItsRecords() throws IOException {
         TestPeer open =
-                start(1, new AdmissionPolicy(Mode.OPEN_NODE, closed(true, 1, 2).roster(), true));
+                start(1, new AdmissionPolicy(Mode.OPEN, closed(true, 1, 2).roster(), true));
         TestPeer anybody = dialling(open, 3, AdmissionPolicy.OPEN);
         open.awaitThat(() -> open.network().known() == 1);
         assertThat(open.network().principal(anybody.id())).isEqualTo(Principal.PUBLIC);

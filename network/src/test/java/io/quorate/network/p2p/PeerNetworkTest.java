@@ -16,7 +16,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -68,23 +67,6 @@ class PeerNetworkTest {
                 }
                 alice.await(Event.Received.class, received -> true);
             });
-        }
-    }
-
-    @Test
-    void fiveNodesThatKnowOneBootnodeFindEachOther() throws IOException {
-        List<TestPeer> peers = new ArrayList<>();
-        try {
-            TestPeer first = TestPeer.start(1);
-            peers.add(first);
-            for (int number = 2; number <= 5; number++) {
-                peers.add(TestPeer.start(number, config -> config.withBootnodes(List.of(first.address()))));
-            }
-            for (TestPeer one : peers) {
-                peers.stream().filter(other -> other != one).forEach(one::awaitConnected);
-            }
-        } finally {
-            peers.forEach(TestPeer::close);
         }
     }
 

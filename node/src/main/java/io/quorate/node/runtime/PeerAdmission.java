@@ -41,7 +41,7 @@ final class PeerAdmission {
     }
 
     private static Mode mode(NodeConfig config) {
-        return config.network().peers() == NodeConfig.Peers.MEMBERS ? Mode.CLOSED : Mode.OPEN_NODE;
+        return config.network().peers() == NodeConfig.Peers.MEMBERS ? Mode.CLOSED : Mode.OPEN;
     }
 
     /** Call before the network starts, and then about once a second. */

@@ -14,6 +14,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public final class ClusterNode implements AutoCloseable {
     private final Servers servers;
     private final Node node;
 
-    /** Starts a node. Tests call this directly only for a node whose files the commands of {@code quorate} have written. */
+    /** Starts a node. Tests call this directly only for a node whose files or configuration a cluster cannot describe. */
     public ClusterNode(NodeConfig config) {
         this.name = config.identity().name();
         this.servers = Servers.start(config, () -> NodeKeys.load(config, Map.of()));
@@ -55,6 +56,10 @@ public final class ClusterNode implements AutoCloseable {
     /** The URL of the RPC server. */
     public String rpcUrl() {
         return "http://127.0.0.1:" + rpcPort();
+    }
+
+    public InetSocketAddress rpcAddress() {
+        return servers.rpcAddress();
     }
 
     public int rpcPort() {

@@ -18,6 +18,8 @@ import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.keystore.Passphrase;
+import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
@@ -53,8 +55,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The nodes of a chain of members in this process, with real sockets and stores. The chain is a development chain, so
- * its keystores are not encrypted and RPC needs no token. Blocks and epochs are short. Not thread-safe.
+ * The nodes of a chain of members in this process, with real sockets and stores. By default the chain is a development
+ * chain, so its keystores are not encrypted and RPC needs no token. Blocks and epochs are short. Not thread-safe.
  *
  * <pre>
  * try (InProcessCluster cluster = InProcessCluster.in(directory).validators("alice", "bob", "carol", "dave").start()) {
@@ -74,9 +76,12 @@ public final class InProcessCluster implements AutoCloseable {
 
     private static final Duration REQUEST_LIFETIME = Duration.ofHours(1);
 
+    private static final String PASSPHRASE = "passphrase of a test";
+
     private final Path directory;
     private final Genesis genesis;
     private final boolean hasDevelopmentKeys;
+    private final List<String> fullNodes;
     private final Map<String, String> commonSettings;
     private final Map<String, TestMember> members = new HashMap<>();
     private final Map<String, Map<String, String>> ownSettings = new HashMap<>();
@@ -91,6 +96,7 @@ public final class InProcessCluster implements AutoCloseable {
         private final Path directory;
         private final Map<TestMember, Long> founders = new LinkedHashMap<>();
         private final List<String> started = new ArrayList<>();
+        private final List<String> fullNodes = new ArrayList<>();
         private final Map<String, String> settings = new HashMap<>();
         private Optional<byte[]> developmentChain = Optional.empty();
         private Consumer<ObjectNode> genesis = json -> json.put("name", "cluster")
@@ -138,6 +144,25 @@ public final class InProcessCluster implements AutoCloseable {
         public Builder absentValidator(TestMember keys, long stake) {
             founders.put(keys, stake);
             return this;
+        }
+
+        /** Gives the first founder further nodes with these names. They do not vote, and the test starts them. */
+        public Builder fullNodes(String... names) {
+            fullNodes.addAll(List.of(names));
+            TestMember first = founders.keySet().iterator().next();
+            Map<TestMember, Long> before = new LinkedHashMap<>(founders);
+            founders.clear();
+            founders.put(TestMember.of(first.name(), 1 + fullNodes.size()), before.remove(first));
+            founders.putAll(before);
+            return this;
+        }
+
+        /**
+         * Makes the chain one that is not for development: keys are encrypted, calls need the token in {@link
+         * InProcessCluster#tokenFile}, and every topic belongs to a member. Validators still vote at once.
+         */
+        public Builder production() {
+            return genesis(json -> json.put("development", false)).setting("doppelganger-check", "false");
         }
 
         /** Changes the genesis file, for example with {@code json -> json.put("epochDuration", "1h")}. */
@@ -194,17 +219,34 @@ public final class InProcessCluster implements AutoCloseable {
         this.hasDevelopmentKeys = builder.developmentChain.isPresent();
         this.genesis =
                 GenesisFile.read(Files.write(genesisFile(), builder.developmentChain.orElseGet(builder::genesisFile)));
+        this.fullNodes = List.copyOf(builder.fullNodes);
+        if (!genesis.development()) {
+            PrivateFile.write(passphraseFile(), PASSPHRASE.getBytes(StandardCharsets.UTF_8));
+        }
         builder.founders.keySet().forEach(this::storeKeys);
+        for (int i = 0; i < fullNodes.size(); i++) {
+            TestMember first = builder.founders.keySet().iterator().next();
+            store(fullNodes.get(i), first.operator(), first.nodes().get(i + 1));
+        }
     }
 
     private void storeKeys(TestMember keys) {
         members.put(keys.name(), keys);
         Keystore.open(directory.resolve("owners")).store(keys.name(), keys.owner(), Optional.empty());
-        Keystore keystore = Keystore.open(NodeKeys.directory(basePath(keys.name())));
-        for (KeyEntry key :
-                List.of(keys.operator(), keys.consensus(), keys.nodes().get(0))) {
-            keystore.store(key.purpose().id(), key, Optional.empty());
+        store(keys.name(), keys.operator(), keys.consensus(), keys.nodes().get(0));
+    }
+
+    private void store(String node, KeyEntry... keys) {
+        Keystore keystore = Keystore.open(NodeKeys.directory(basePath(node)));
+        Optional<Passphrase> passphrase =
+                genesis.development() ? Optional.empty() : Optional.of(Passphrase.of(PASSPHRASE.toCharArray()));
+        for (KeyEntry key : keys) {
+            keystore.store(key.purpose().id(), key, passphrase);
         }
+    }
+
+    private Path passphraseFile() {
+        return directory.resolve("passphrase");
     }
 
     // ---- files and keys
@@ -220,6 +262,11 @@ public final class InProcessCluster implements AutoCloseable {
     /** The base path of a member's node, which holds its keystore. */
     public Path basePath(String member) {
         return directory.resolve("nodes").resolve(member);
+    }
+
+    /** The file for the option {@code --rpc-token-file}, once the member's node has started. */
+    public Path tokenFile(String member) {
+        return basePath(member).resolve("rpc-token");
     }
 
     /** The file for the option {@code --owner-key}. */
@@ -246,6 +293,11 @@ public final class InProcessCluster implements AutoCloseable {
                 .orElseThrow(() -> new IllegalStateException("the node of " + member + " is not running"));
     }
 
+    /** Starts a node with the settings of the cluster. */
+    public ClusterNode start(String member) {
+        return start(member, Map.of());
+    }
+
     /**
      * Starts a member's node on free ports, with all running nodes as its bootnodes. Does not wait for connections.
      *
@@ -255,13 +307,18 @@ public final class InProcessCluster implements AutoCloseable {
         if (running.containsKey(member)) {
             throw new IllegalStateException("the node of " + member + " is already running");
         }
-        Map<String, String> all = new HashMap<>(settings(member));
-        all.putAll(settings);
-        ClusterNode started = new ClusterNode(NodeConfig.of(Settings.of(Optional.empty(), Map.of(), all), Map.of()));
+        ClusterNode started = new ClusterNode(config(member, settings));
         started.node().onFinal(() -> true, events::release);
         ownSettings.put(member, Map.copyOf(settings));
         running.put(member, started);
         return started;
+    }
+
+    /** The configuration with which {@link #start(String, Map)} would start a node now. */
+    public NodeConfig config(String member, Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings(member));
+        all.putAll(settings);
+        return NodeConfig.of(Settings.of(Optional.empty(), Map.of(), all), Map.of());
     }
 
     /** The settings with which a member's node would start now, in this process or in one of its own. */
@@ -270,7 +327,7 @@ public final class InProcessCluster implements AutoCloseable {
                 "chain", genesisFile().toString(),
                 "base-path", basePath(member).toString(),
                 "name", member,
-                "validator", "true",
+                "validator", String.valueOf(!fullNodes.contains(member)),
                 "listen-addr", "127.0.0.1",
                 "port", "0",
                 "rpc-port", "0",
@@ -278,6 +335,12 @@ public final class InProcessCluster implements AutoCloseable {
                 "memory", "512MB"));
         if (hasDevelopmentKeys) {
             all.put("development-key", member);
+        }
+        if (members.containsKey(member)) {
+            all.put("owner", keys(member).owner().publicKey().toHex());
+        }
+        if (!genesis.development()) {
+            all.put("passphrase-file", passphraseFile().toString());
         }
         if (!running.isEmpty()) {
             all.put(
@@ -354,6 +417,13 @@ public final class InProcessCluster implements AutoCloseable {
     }
 
     // ---- waiting
+
+    /** Writes a value under a key in a member's namespace through its node, and waits until all nodes have that block. */
+    public FinalTransaction write(String member, String key) throws InterruptedException {
+        FinalTransaction written = succeed(node(member).write(key, "value"));
+        awaitHeight(written.height());
+        return written;
+    }
 
     /** Waits until a submitted transaction is final, and fails unless it has succeeded. */
     public FinalTransaction succeed(CompletableFuture<FinalTransaction> submitted) throws InterruptedException {

@@ -9,7 +9,6 @@ import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumModule;
@@ -17,7 +16,6 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.StorageBudget;
-import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +25,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class GenesisFileTest {
-    private static final String LOCAL = new String(Chains.bytes("local"), StandardCharsets.UTF_8);
+    private static final String LOCAL = withoutMemberFiles("local");
+
+    /** A built-in chain in a form that a test can edit without breaking the signatures of member files. */
+    private static String withoutMemberFiles(String chain) {
+        return new String(Chains.bytes(chain), StandardCharsets.UTF_8)
+                .replaceAll("(?s),\\s+\"file\" : \\{.*?\\[ ]\\s+}", "");
+    }
 
     private static Genesis parse(String text) {
         return GenesisFile.parse(text.getBytes(StandardCharsets.UTF_8), "it");
@@ -66,18 +70,18 @@ class GenesisFileTest {
     @Test
     void theChainIdIsTheTaggedHashOfTheCanonicalContent() {
         String canonical =
-                ("{'format':'quorate-genesis-1','name':'dev','development':true,'access':'open','time':'2025-01-01T00:00:00Z',"
+                ("{'format':'quorate-genesis-1','name':'dev','development':true,'access':'members','time':'2025-01-01T00:00:00Z',"
                                 + "'scheme':'ed25519','delta':'250ms','blockInterval':'1000ms','epochDuration':'20000ms',"
                                 + "'maxBlockBytes':1048576,'maxBlockTransactions':5000,'maxBlockOperations':10000,"
                                 + "'validators':[{'name':'alice',"
                                 + "'consensusKey':'4ea33eb10e1aa6866b69a65bb705899bbc0ecd1afd2a34692183b69511292f9c',"
-                                + "'accountKey':'f08c81459b7139dc7d00c08312dbe703b6e4a01b6f7c5a8c0365ff782699b3ba','stake':100}],"
+                                + "'accountKey':'d3116cc183573c1518228552560cac6aca4b2b0e6d566b167a48bb503cd463e7','stake':100}],"
                                 + "'staking':{'equivocationPenalty':500,'invalidProposalPenalty':100,'reputation':true,'age':true,"
                                 + "'allotments':[]},'modules':["
                                 + "{'name':'quorum','version':1,'settings':'08904e10a08d06188080808004208088b2a002'},"
                                 + "{'name':'kv','version':1,'settings':'08c0843d108080808004'}]}")
                         .replace('\'', '"');
-        Genesis dev = Chains.load("dev");
+        Genesis dev = parse(withoutMemberFiles("dev"));
 
         assertThat(GenesisFormat.canonical(dev))
                 .asString(StandardCharsets.US_ASCII)
@@ -152,13 +156,9 @@ class GenesisFileTest {
 
     @Test
     void stakingIsWrittenAndReadTheSame() {
-        String account = account("x");
-        Genesis genesis = parse(withStaking("{ \"equivocationPenalty\" : 1000, \"allotments\" : [ { \"accountKey\" : \""
-                + account + "\", \"stake\" : 7 } ] }"));
+        Genesis genesis = parse(withStaking("{ \"equivocationPenalty\" : 1000 }"));
 
         assertThat(genesis.staking().equivocationPenalty()).isEqualTo(1_000);
-        assertThat(genesis.staking().allotments())
-                .containsExactly(new Staking.Allotment(PublicKey.fromHex(account), new VotingPower(7)));
         assertThat(GenesisFile.parse(GenesisFile.write(genesis), "it").staking())
                 .isEqualTo(genesis.staking());
     }

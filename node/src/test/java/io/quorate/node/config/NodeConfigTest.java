@@ -3,8 +3,12 @@ package io.quorate.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.http.TlsPaths;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeConfigTest {
     @TempDir
@@ -29,11 +35,43 @@ class NodeConfigTest {
 
     @Test
     void anOwnerKeyIsAnAddressInHex() {
-        assertThat(config(Map.of("owner", "ab".repeat(32) + "," + "cd".repeat(34)))
+        assertThat(config(Map.of("chain", "local", "owner", "ab".repeat(32) + "," + "cd".repeat(34)))
                         .identity()
                         .owners())
                 .hasSize(2);
         assertThatThrownBy(() -> config(Map.of("owner", "owner.json"))).hasMessageContaining("hexadecimal digits");
+    }
+
+    @Test
+    void developmentKeysListenOnLoopbackUnlessToldOtherwise() {
+        assertThat(listenAddress(Map.of("chain", "dev"))).isEqualTo("127.0.0.1");
+        assertThat(listenAddress(Map.of("chain", "local", "development-key", "bob")))
+                .isEqualTo("127.0.0.1");
+        assertThat(listenAddress(Map.of("chain", "dev", "listen-addr", "0.0.0.0")))
+                .isEqualTo("0.0.0.0");
+        assertThat(listenAddress(Map.of("chain", "local"))).isEqualTo("0.0.0.0");
+    }
+
+    private static String listenAddress(Map<String, String> options) {
+        return config(options).network().listen().getAddress().getHostAddress();
+    }
+
+    /** Without its node key on the chain, a node can carry neither evidence nor the requests of owners. */
+    @ParameterizedTest
+    @ValueSource(strings = {"dev", "local", "local4", "local4-pq"})
+    void theMemberFilesOfABuiltInChainHoldTheKeysThatItsNodesUse(String chain) {
+        for (Genesis.Member founder : Chains.load(chain).members()) {
+            NodeConfig config = config(
+                    Map.of("chain", chain, "development-key", founder.name(), "base-path", directory.toString()));
+            NodeKeys keys = NodeKeys.load(config, Map.of());
+            MemberFile file = MemberFiles.of(founder).orElseThrow();
+
+            assertThat(MemberFiles.keys(file, Role.NODE))
+                    .containsExactly(keys.node().publicKey());
+            assertThat(MemberFiles.keys(file, Role.OPERATOR))
+                    .containsExactly(keys.operator().publicKey());
+            assertThat(config.identity().owners()).containsExactly(MemberFiles.owner(file));
+        }
     }
 
     @Test

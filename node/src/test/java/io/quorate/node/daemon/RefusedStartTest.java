@@ -3,16 +3,13 @@ package io.quorate.node.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.config.Chains;
-import io.quorate.node.config.GenesisFile;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.Settings;
 import io.quorate.node.runtime.FileTrees;
 import io.quorate.node.runtime.FileTrees.Links;
-import io.quorate.node.runtime.LocalNodes;
-import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,16 +38,13 @@ class RefusedStartTest {
     @TempDir
     private Path directory = Path.of("");
 
+    private static InProcessCluster cluster;
+
     @BeforeAll
     static void runANode() throws Exception {
-        // By its file, since the name would imply development keys.
-        Files.write(original.resolve("genesis.json"), GenesisFile.write(Chains.load("dev")));
-        try (Node node = LocalNodes.start(new LocalNodes(original)
-                .config(
-                        DevelopmentKeys.ALICE,
-                        Map.of("chain", original.resolve("genesis.json").toString(), "halt-height", "2")))) {
-            node.halted().get(2, TimeUnit.MINUTES);
-        }
+        cluster = InProcessCluster.in(original).developmentChain("dev").prepare();
+        cluster.start("alice", Map.of("halt-height", "2")).node().halted().get(2, TimeUnit.MINUTES);
+        cluster.close();
     }
 
     private Path base() {
@@ -59,7 +53,7 @@ class RefusedStartTest {
 
     @BeforeEach
     void copyIt() throws IOException {
-        Links.DIRECTORIES.copy(original.resolve("alice"), base(), directory.resolve("outside"));
+        Links.DIRECTORIES.copy(cluster.basePath("alice"), base(), directory.resolve("outside"));
         Files.writeString(base().resolve("journal/next"), "left by a crash");
     }
 
@@ -133,15 +127,16 @@ class RefusedStartTest {
 
     @Test
     void butItStartsWithDirectoriesOnOtherVolumes() {
-        try (Node node = LocalNodes.start(config(Map.of()))) {
-            assertThat(node.consensus().head().height()).isEqualTo(new Height(2));
+        try (ClusterNode node = new ClusterNode(config(Map.of()))) {
+            assertThat(node.head().height()).isEqualTo(new Height(2));
         }
     }
 
+    /** The chain is named by its file, since the name {@code dev} would imply development keys. */
     private NodeConfig config(Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "chain",
-                original.resolve("genesis.json").toString(),
+                cluster.genesisFile().toString(),
                 "base-path",
                 base().toString(),
                 "listen-addr",

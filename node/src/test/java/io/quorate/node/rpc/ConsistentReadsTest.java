@@ -76,8 +76,8 @@ class ConsistentReadsTest {
         BlockTime now = BlockTime.max(
                 new BlockTime(node.clock().millis()), node.consensus().head().time());
         return new TransactionBuilder(FakeNode.CHAIN, now.plus(Duration.ofMinutes(5)))
-                .add(new KvOperation.PutValue("k", Bytes.ofText(value), Optional.empty()))
-                .sign(DevelopmentKeys.DAVE.operator().signer());
+                .add(new KvOperation.PutValue("alice/k", Bytes.ofText(value), Optional.empty()))
+                .sign(DevelopmentKeys.ALICE.operator().signer());
     }
 
     private Transaction put(String value) {

@@ -2,6 +2,7 @@ package io.quorate.node.rpc;
 
 import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.Chain;
+import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.state.Space;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -16,6 +17,7 @@ import io.quorate.network.limits.Offenders;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
+import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeHealth;
@@ -48,6 +50,7 @@ import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.tree.TreeNode;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -96,7 +99,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** A node without consensus. Its chain grows by {@link #seal}, and the test decides the outcome of each transaction. */
 public final class FakeNode implements NodeService, BlockStore {
@@ -110,6 +112,11 @@ public final class FakeNode implements NodeService, BlockStore {
             .orElseThrow();
 
     public static final ChainId CHAIN = new ChainId(Sha256.hash("fake".getBytes(StandardCharsets.US_ASCII)));
+
+    /** alice, bob and charlie with the development keys, and with a stake of 1 each. */
+    private static final List<Genesis.Member> FOUNDERS = Chains.load("local").members().stream()
+            .map(founder -> MemberFiles.founder(MemberFiles.of(founder).orElseThrow(), new VotingPower(1)))
+            .toList();
 
     private LimitTree limits = new LimitTree(Clocks.system());
     private final List<Block> chain = new ArrayList<>();
@@ -127,7 +134,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private long clockOffsetMillis;
     private long oldest;
     private StorageBudget budget = StorageBudget.UNLIMITED;
-    private Signer nodeKey = DevelopmentKeys.BOB.node().signer();
+    private final Signer nodeKey = DevelopmentKeys.BOB.node().signer();
     private boolean damaged;
     private Optional<Height> synced = Optional.empty();
     private NodeSigning signing = NodeSigning.SIGNING;
@@ -169,10 +176,10 @@ public final class FakeNode implements NodeService, BlockStore {
         return nodeKey;
     }
 
-    /** Gives the chain a budget, and the node a key of member bob, which then pays for its transactions. */
+    /** Gives the chain a budget. The node key is bob's, so bob pays for the node's own transactions. */
     FakeNode withBudget(StorageBudget limit) {
         budget = limit;
-        nodeKey = DevelopmentKeys.BOB.operator().signer();
+
         return this;
     }
 
@@ -314,13 +321,8 @@ public final class FakeNode implements NodeService, BlockStore {
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(20),
                         new BlockLimits(1 << 20, 1_000),
-                        Stream.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE)
-                                .map(keys -> new Genesis.Member(
-                                        keys.id(),
-                                        keys.consensus().publicKey(),
-                                        keys.operator().publicKey(),
-                                        new VotingPower(1)))
-                                .toList())
+                        FOUNDERS)
+                .withAccess(Access.MEMBERS)
                 .withModules(Ledger.SPECS);
     }
 

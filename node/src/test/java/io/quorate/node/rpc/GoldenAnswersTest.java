@@ -124,7 +124,7 @@ class GoldenAnswersTest {
     }
 
     private String signed(Operation... operations) {
-        Signer signer = DevelopmentKeys.DAVE.operator().signer();
+        Signer signer = DevelopmentKeys.CHARLIE.operator().signer();
         Transaction.Draft draft = new Transaction.Draft(
                 FakeNode.CHAIN,
                 signer.publicKey(),
@@ -186,7 +186,7 @@ class GoldenAnswersTest {
                 "{'decision':'hidden','ballot':'secret','totalInstances':2,'commitDeadlineMillis':" + (START + 60_000)
                         + ",'revealDeadlineMillis':" + (START + 600_000) + "}");
         byte[] nonce = new byte[Commitment.NONCE_BYTES];
-        String commitment = Commitment.of(FakeNode.CHAIN, "hidden", "a", "red", Bytes.of(nonce))
+        String commitment = Commitment.of(FakeNode.CHAIN, "hidden", "alice/a", "red", Bytes.of(nonce))
                 .toHex();
         call("system.quorum.commit", "['a','hidden','" + commitment + "']");
         String reveal = "['a','hidden','red','" + HexFormat.of().formatHex(nonce) + "']";
@@ -204,12 +204,12 @@ class GoldenAnswersTest {
         call("kv.get", "['none']");
         call("kv.prove", "['k']");
         call("kv.prove", "['none']");
-        String put = signed(new KvOperation.PutValue("bytes", Bytes.of(new byte[] {-1}), Optional.empty()));
+        String put = signed(new KvOperation.PutValue("charlie/bytes", Bytes.of(new byte[] {-1}), Optional.empty()));
         String id = textOf("tx.submit", "['" + put + "']", "/id");
         call("tx.submit", "['" + put + "']");
         call("tx.get", "['" + id + "']");
         call("tx.wait", "['" + id + "']");
-        call("kv.get", "['bytes']");
+        call("kv.get", "['charlie/bytes']");
         call("tx.submit", "['" + signed(new StakingOperation.Unjail()) + "',60000]");
         call("tx.get", "['" + "00".repeat(32) + "']");
         call("tx.wait", "['" + "00".repeat(32) + "',0]");

@@ -118,8 +118,8 @@ class GovernanceRpcTest {
         assertThat(rpc.result("member.get", "{'key':'" + next.publicKey() + "'}")
                         .at("/member/account")
                         .textValue())
-                .isEqualTo(ALICE.operator().publicKey().toHex());
-        assertThat(rpc.error("member.get", "{'key':'" + ALICE.operator().publicKey() + "'}")
+                .isEqualTo(ALICE.owner().publicKey().toHex());
+        assertThat(rpc.error("member.get", "{'key':'" + ALICE.owner().publicKey() + "'}")
                         .get("message")
                         .textValue())
                 .endsWith("of member alice was revoked");

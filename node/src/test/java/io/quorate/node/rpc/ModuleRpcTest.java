@@ -19,6 +19,8 @@ import io.quorate.chain.module.ModuleSchema;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Receipt;
 import java.nio.charset.StandardCharsets;
@@ -34,23 +36,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** RPC and the Java client with a third party's module. */
 class ModuleRpcTest {
-    private static Optional<CounterNode> started = Optional.empty();
+    private static InProcessCluster cluster;
 
     @BeforeAll
     static void start(@TempDir Path base) throws Exception {
-        started = Optional.of(CounterNode.start(base));
+        cluster = CounterChain.in(base).start();
     }
 
     @AfterAll
     static void stop() {
-        started.ifPresent(CounterNode::close);
+        cluster.close();
     }
 
-    private final CounterNode counter = started.orElseThrow();
-    private final QuorateClient client = QuorateClient.at(counter.url());
+    private final ClusterNode counter = cluster.node("alice");
+    private final QuorateClient client = QuorateClient.at(counter.rpcUrl());
 
     private JsonNode ask(String method, String params) {
-        try (TestSocket socket = new TestSocket(counter.server().address())) {
+        try (TestSocket socket = new TestSocket(counter.rpcAddress())) {
             return socket.call(method, params);
         }
     }
@@ -131,8 +133,8 @@ class ModuleRpcTest {
 
     @Test
     void subscribersGetTheEventsAndSuccessfulCallsOfOneModule() {
-        try (TestSocket events = new TestSocket(counter.server().address());
-                TestSocket calls = new TestSocket(counter.server().address())) {
+        try (TestSocket events = new TestSocket(counter.rpcAddress());
+                TestSocket calls = new TestSocket(counter.rpcAddress())) {
             events.call("subscribe", "{'topic':'events','module':'counter'}");
             calls.call("subscribe", "{'topic':'calls','module':'counter'}");
 
@@ -149,7 +151,7 @@ class ModuleRpcTest {
 
     @Test
     void aReceiptOfAnEntryProvesNoOtherTableKeyOrValue() throws Exception {
-        OfflineVerifier verifier = new OfflineVerifier(GenesisFormat.read(counter.genesisFile()));
+        OfflineVerifier verifier = new OfflineVerifier(GenesisFormat.read(cluster.genesisFile()));
         Receipt receipt = client.receipt(new About.TableEntry(CounterModule.COUNTS, "step"), Optional.empty());
         String text = new String(ReceiptJson.write(receipt), StandardCharsets.UTF_8);
 

@@ -6,22 +6,14 @@ import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.keystore.Keystore;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.values.KvOperation;
-import io.quorate.network.transport.Clocks;
-import io.quorate.node.rpc.builtin.InstanceKeys;
-import io.quorate.node.rpc.server.RpcServer;
-import io.quorate.node.runtime.LocalNodes;
-import io.quorate.node.runtime.Node;
-import io.quorate.node.runtime.NodeService;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,56 +32,43 @@ class PrunedNodesTest {
 
     @Test
     void aRestoredAndAPrunedNodeKnowWhatWasExecuted() throws Exception {
-        LocalNodes nodes = new LocalNodes(directory);
-        try (Node alice = LocalNodes.start(
-                nodes.config(DevelopmentKeys.ALICE, Map.of("chain", "dev", "snapshot-interval", "5")))) {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("alice")
+                .fullNodes("dave")
+                .setting("snapshot-interval", "5")
+                .start()) {
+            ClusterNode alice = cluster.node("alice");
             List<Transaction> executed = IntStream.range(0, 12)
                     .mapToObj(i -> value(alice, Duration.ofMinutes(30)))
                     .toList();
             for (Transaction transaction : executed) {
-                assertThat(alice.submit(transaction).get()).isEmpty();
-                alice.whenFinal(transaction.id()).get();
+                cluster.succeed(alice.submit(transaction));
             }
-            Map<String, String> settings = new HashMap<>(LocalNodes.bootnodes(alice));
-            settings.putAll(Map.of("chain", "dev", "validator", "false", "sync", "snapshot"));
-            try (Node restored = LocalNodes.start(nodes.config(DevelopmentKeys.DAVE, settings))) {
-                check(restored, executed.get(3));
-            }
-            alice.removeOld(3).get();
+            check(cluster.start("dave", Map.of("sync", "snapshot")), executed.get(3));
+            cluster.stop("dave");
+            alice.node().removeOld(3).get();
             check(alice, executed.get(3));
         }
     }
 
-    private static Transaction value(NodeService node, Duration lifetime) {
+    private static Transaction value(ClusterNode node, Duration lifetime) {
         return new TransactionBuilder(
-                        node.genesis().chain(), new BlockTime(System.currentTimeMillis() + lifetime.toMillis()))
-                .add(new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()))
-                .sign(DevelopmentKeys.DAVE.operator().signer());
+                        node.node().genesis().chain(), new BlockTime(System.currentTimeMillis() + lifetime.toMillis()))
+                .add(new KvOperation.PutValue("alice/k", Bytes.ofText("v"), Optional.empty()))
+                .sign(node.node().keys().operator().signer());
     }
 
-    private void check(NodeService node, Transaction old) throws Exception {
-        InstanceKeys keys = new InstanceKeys(
-                Keystore.open(directory.resolve("instances")),
-                Optional.empty(),
-                DevelopmentKeys.ALICE.operator().signer(),
-                SignatureSchemes.ed25519(),
-                1);
-        try (RpcServer server = RpcServer.start(RpcHarness.defaults(), node, keys, Clocks.system())) {
-            QuorateClient client =
-                    QuorateClient.at("http://127.0.0.1:" + server.address().getPort());
-            Duration minute = Duration.ofMinutes(1);
-            assertThat(client.submit(value(node, Duration.ofMinutes(30)), minute))
-                    .isInstanceOf(Submission.Final.class);
-            Transaction unsent = value(node, Duration.ofMinutes(30));
+    private static void check(ClusterNode node, Transaction old) throws Exception {
+        QuorateClient client = QuorateClient.at(node.rpcUrl());
+        Duration minute = Duration.ofMinutes(1);
+        assertThat(client.submit(value(node, Duration.ofMinutes(30)), minute)).isInstanceOf(Submission.Final.class);
+        Transaction unsent = value(node, Duration.ofMinutes(30));
 
-            assertThat(client.await(old.id(), Optional.empty(), minute)).isInstanceOf(Submission.Pruned.class);
-            assertThat(client.submit(old, minute)).isInstanceOf(Submission.Pruned.class);
-            assertThat(client.await(unsent, Duration.ZERO)).isInstanceOf(Submission.Pending.class);
-            assertThat(client.await(unsent.id(), Optional.empty(), Duration.ZERO))
-                    .isInstanceOf(Submission.Unknown.class);
-            assertThat(client.submit(value(node, Duration.ofMinutes(-5)), minute))
-                    .isInstanceOf(Submission.Expired.class);
-            assertThat(client.with(Consistency.LINEARIZABLE).get("k").value()).contains(Bytes.ofText("v"));
-        }
+        assertThat(client.await(old.id(), Optional.empty(), minute)).isInstanceOf(Submission.Pruned.class);
+        assertThat(client.submit(old, minute)).isInstanceOf(Submission.Pruned.class);
+        assertThat(client.await(unsent, Duration.ZERO)).isInstanceOf(Submission.Pending.class);
+        assertThat(client.await(unsent.id(), Optional.empty(), Duration.ZERO)).isInstanceOf(Submission.Unknown.class);
+        assertThat(client.submit(value(node, Duration.ofMinutes(-5)), minute)).isInstanceOf(Submission.Expired.class);
+        assertThat(client.with(Consistency.LINEARIZABLE).get("alice/k").value()).contains(Bytes.ofText("v"));
     }
 }

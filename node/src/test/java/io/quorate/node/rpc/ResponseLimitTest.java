@@ -73,7 +73,7 @@ class ResponseLimitTest {
                 String commitment = Commitment.of(
                                 FakeNode.CHAIN,
                                 "d",
-                                "i" + i,
+                                "alice/i" + i,
                                 value(i),
                                 Bytes.of(HexFormat.of().parseHex(NONCE)))
                         .toHex();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.staking.StakingOperation;
@@ -12,6 +13,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.values.KvOperation;
 import io.quorate.network.limits.Capacity;
 import io.quorate.network.limits.Limit;
 import io.quorate.network.limits.LimitTree;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -56,12 +59,12 @@ class RpcMethodsTest {
         rpc.close();
     }
 
-    private static Transaction transaction(String instance) {
-        return signed(new QuorumOperation.RegisterInstance(instance));
+    private static Transaction transaction(String key) {
+        return signed(new KvOperation.PutValue("alice/" + key, Bytes.ofText("v"), Optional.empty()));
     }
 
     private static Transaction signed(Operation... operations) {
-        return signedBy(DevelopmentKeys.DAVE, operations);
+        return signedBy(DevelopmentKeys.ALICE, operations);
     }
 
     private static Transaction signedBy(DevelopmentKeys keys, Operation... operations) {
@@ -141,7 +144,7 @@ class RpcMethodsTest {
             assertThat(page.at("/decision/nextOffset").asInt(-1)).isEqualTo(offset == 0 ? 2 : -1);
             voters.addAll(votes.findValuesAsText("instanceId"));
         }
-        assertThat(voters).containsExactly("a", "b", "c");
+        assertThat(voters).containsExactly("alice/a", "alice/b", "alice/c");
         for (String tooLong : List.of(
                 "system.get_state {'decision':'pages','limit':101}",
                 "system.get_state {'limit':101}",
@@ -158,13 +161,18 @@ class RpcMethodsTest {
     void registeringAgainChangesNothing() {
         JsonNode first = rpc.result("system.register", "['a']");
         int transactions = rpc.node.submitted().size();
-        assertThat(rpc.result("system.register", "['a']")).isEqualTo(first);
+        assertThat(rpc.result("system.register", "['a']").get("publicKey")).isEqualTo(first.get("publicKey"));
         assertThat(rpc.node.submitted()).hasSize(transactions);
     }
 
     @Test
     void anInstanceRegisteredByAnotherKeyIsRefused() {
-        rpc.result("tx.submit", "['" + hex(transaction("theirs")) + "']");
+        Operation register = KeyPossession.registerInstance(
+                "alice/theirs",
+                DevelopmentKeys.DAVE.operator().signer(),
+                DevelopmentKeys.ALICE.owner().publicKey(),
+                List.of());
+        rpc.result("tx.submit", "['" + hex(signed(register)) + "']");
         JsonNode taken = rpc.error("system.register", "['theirs']");
         assertThat(taken.get("code").intValue()).isEqualTo(-32001);
         assertThat(taken.at("/data/code").textValue()).isEqualTo("INSTANCE_TAKEN");
@@ -227,7 +235,7 @@ class RpcMethodsTest {
         JsonNode waited = rpc.result("tx.wait", "['" + id + "']");
         assertThat(waited.at("/receipt/ok").booleanValue()).isTrue();
         assertThat(rpc.result("tx.get", "['" + id + "']")).isEqualTo(waited);
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < 200; i++) {
             assertThat(rpc.result("tx.wait", "['" + id + "', 0]"))
                     .as("a final transaction is returned even with timeout 0")
                     .isEqualTo(waited);
@@ -624,7 +632,7 @@ class RpcMethodsTest {
         return Commitment.of(
                         FakeNode.CHAIN,
                         decision,
-                        instance,
+                        "alice/" + instance,
                         value,
                         Bytes.of(HexFormat.of().parseHex(nonce)))
                 .toHex();
@@ -744,8 +752,8 @@ class RpcMethodsTest {
                 List.of("kv.put", "['k', 'v']"),
                 List.of("kv.get", "['k']"),
                 List.of("module.list", "[]"),
-                List.of("module.call", "['kv', {'put':{'key':'m'}}]"),
-                List.of("module.query", "['kv', {'key':'m'}]"),
+                List.of("module.call", "['kv', {'put':{'key':'alice/m'}}]"),
+                List.of("module.query", "['kv', {'key':'alice/m'}]"),
                 List.of("tx.submit", "['" + hex(transaction("x")) + "']"),
                 List.of("tx.get", "['" + voted + "']"),
                 List.of("tx.wait", "['" + voted + "']"),

@@ -25,12 +25,18 @@ class SignedCallsTest {
     private static final RpcConfig TIMEOUT_20_MS =
             RpcHarness.defaults().withCalls(RpcHarness.withFinalityTimeout(Duration.ofMillis(20)));
 
-    /** Long enough for calls that are answered at once, even on a busy machine. */
-    private static final RpcConfig TIMEOUT_1_S =
-            RpcHarness.defaults().withCalls(RpcHarness.withFinalityTimeout(Duration.ofSeconds(1)));
-
     @TempDir
     Path directory;
+
+    /** A server whose calls time out at once, on a node that has the instance a and finalizes nothing any more. */
+    private RpcHarness silentAfterRegistering() {
+        FakeNode node = new FakeNode();
+        try (RpcHarness patient = new RpcHarness(directory, RpcHarness.defaults(), node).withLedger()) {
+            patient.result("system.register", "['a']");
+        }
+        node.behave(transaction -> new FakeNode.Fate.Silence());
+        return new RpcHarness(directory, TIMEOUT_20_MS, node);
+    }
 
     private static FakeNode.Fate full() {
         return new FakeNode.Fate.Rejected(new Rejection("MEMPOOL_FULL", "no room"));
@@ -39,7 +45,7 @@ class SignedCallsTest {
     @Test
     void theErrorForATransactionNotFinalInTimeHasItsId() {
         try (RpcHarness rpc = new RpcHarness(directory, TIMEOUT_20_MS)) {
-            JsonNode error = rpc.error("kv.put", "['k','v']");
+            JsonNode error = rpc.error("kv.put", "['alice/k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32002);
             assertThat(error.at("/data/txId").textValue())
                     .isEqualTo(rpc.node.submitted().get(0).id().toString());
@@ -50,9 +56,7 @@ class SignedCallsTest {
     /** rpc.md: after the timeout, the client can wait further with the transaction's id. */
     @Test
     void aVoteThatIsNotFinalInTimeCanBeFoundLaterByItsId() {
-        try (RpcHarness rpc = new RpcHarness(directory, TIMEOUT_1_S).withLedger()) {
-            rpc.result("system.register", "['a']");
-            rpc.node.behave(transaction -> new FakeNode.Fate.Silence());
+        try (RpcHarness rpc = silentAfterRegistering()) {
 
             JsonNode error = rpc.error("system.quorum.vote", "['a', 'd', 'v']");
 
@@ -82,9 +86,7 @@ class SignedCallsTest {
 
     @Test
     void fiveTimeoutsInARowOpenTheCircuit() {
-        try (RpcHarness rpc = new RpcHarness(directory, TIMEOUT_1_S).withLedger()) {
-            rpc.result("system.register", "['a']");
-            rpc.node.behave(transaction -> new FakeNode.Fate.Silence());
+        try (RpcHarness rpc = silentAfterRegistering()) {
             for (int i = 0; i < 5; i++) {
                 assertThat(rpc.error("system.quorum.vote", "['a', 'd', 'v']")
                                 .get("code")
@@ -106,7 +108,7 @@ class SignedCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             rpc.node.behave(transaction -> new FakeNode.Fate.Sealed(
                     new TransactionResult.Failed(transaction.id(), 0, "kv", "NOT_OWNER", new byte[0])));
-            JsonNode error = rpc.error("kv.put", "['k','v']");
+            JsonNode error = rpc.error("kv.put", "['alice/k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32000);
             assertThat(error.get("message").textValue()).isEqualTo("the key belongs to the sender that first wrote it");
             assertThat(error.at("/data/code").textValue()).isEqualTo("NOT_OWNER");
@@ -118,7 +120,7 @@ class SignedCallsTest {
     void theErrorForARefusedTransactionHasTheMempoolsCode() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             rpc.node.behave(transaction -> full());
-            JsonNode error = rpc.error("kv.put", "['k','v']");
+            JsonNode error = rpc.error("kv.put", "['alice/k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32001);
             assertThat(error.at("/data/code").textValue()).isEqualTo("MEMPOOL_FULL");
             assertThat(rpc.node.waiting()).isZero();
@@ -206,14 +208,14 @@ class SignedCallsTest {
     void waitingCallsAreLimitedAndBlockNoWorker() {
         RpcConfig.Calls calls = new RpcConfig.Calls(100, 2, 16, 3, Duration.ofMinutes(1), 10);
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withCalls(calls))) {
-            String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
+            String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"alice/k\",\"v\"]}";
             List<CompletableFuture<JsonNode>> held = IntStream.range(0, 3)
                     .mapToObj(i -> CompletableFuture.supplyAsync(() -> rpc.answer(put)))
                     .toList();
             while (rpc.node.waiting() < 3) {
                 Thread.onSpinWait();
             }
-            JsonNode refused = rpc.error("kv.put", "['k','v']");
+            JsonNode refused = rpc.error("kv.put", "['alice/k','v']");
             assertThat(refused.get("code").intValue()).isEqualTo(-32005);
             assertThat(rpc.node.submitted()).hasSize(3);
             // Waiting calls occupy no worker, so other calls are still answered.
@@ -238,7 +240,7 @@ class SignedCallsTest {
                 release.join();
                 return full();
             });
-            String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
+            String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"alice/k\",\"v\"]}";
             CompletableFuture<JsonNode> running = CompletableFuture.supplyAsync(() -> rpc.answer(put));
             while (rpc.node.submitted().isEmpty()) {
                 Thread.onSpinWait();
@@ -373,7 +375,7 @@ class SignedCallsTest {
     @Test
     void theCallsOfABatchWaitInParallel() {
         try (RpcHarness rpc = new RpcHarness(directory, TIMEOUT_20_MS)) {
-            String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
+            String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"alice/k\",\"v\"]}";
             JsonNode answers = rpc.answer("[" + String.join(",", Collections.nCopies(100, put)) + "]");
             assertThat(answers).hasSize(100);
             assertThat(answers.findValuesAsText("code")).containsOnly("-32002");
@@ -394,13 +396,18 @@ class SignedCallsTest {
 
     @Test
     void keysSurviveARestart() {
+        FakeNode node = new FakeNode();
         String key;
-        try (RpcHarness rpc = new RpcHarness(directory).withLedger()) {
+        try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults(), node).withLedger()) {
             key = rpc.result("system.register", "['a']").get("publicKey").textValue();
         }
-        try (RpcHarness rpc = new RpcHarness(directory).withLedger()) {
+        try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults(), node)) {
             assertThat(rpc.result("system.register", "['a']").get("publicKey").textValue())
                     .isEqualTo(key);
+            assertThat(rpc.result("system.quorum.vote", "['a', 'd', 'v']")
+                            .get("voted")
+                            .booleanValue())
+                    .isTrue();
         }
     }
 
@@ -419,7 +426,9 @@ class SignedCallsTest {
                 });
         FakeNode node = FakeNode.of(chain.genesis(), store);
         watched.add(node);
-        try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults(), node).withLedger()) {
+        chain.execute(chain.chain());
+        node.behave(chain.behaviour());
+        try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults(), node)) {
             rpc.result("system.register", "['a']");
             waiting.clear();
 

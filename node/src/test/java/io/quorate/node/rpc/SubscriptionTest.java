@@ -144,7 +144,7 @@ class SubscriptionTest {
                 TestSocket slow = new TestSocket(rpc.server.address())) {
             slow.call("subscribe", "['decisions']");
             slow.stopReading();
-            int blocks = 1_000;
+            int blocks = 300; // 12 MB, which is more than the kernel buffers
             Event[] each = new Event[10];
             for (int i = 0; i < each.length; i++) {
                 each[i] = event("quorum.vote.cast", "decision", "d", "value", "x".repeat(4_000));
@@ -348,16 +348,16 @@ class SubscriptionTest {
             assertThat(quick.call("subscribe", "['blocks']").has("error"))
                     .as("the limit of two is reached")
                     .isTrue();
-            rpc.pass(Duration.ofSeconds(6));
-            JsonNode freed = quick.call("subscribe", "['blocks']");
-            while (freed.has("error")) { // until the node has disconnected the slow one
-                freed = quick.call("subscribe", "['blocks']");
-            }
+            // The timeout starts when the feed notices the full queue, which may be only now.
+            do {
+                rpc.pass(Duration.ofSeconds(6));
+                seal(rpc.node);
+            } while (quick.call("subscribe", "['blocks']").has("error"));
             assertThat(readToTheEnd(slow)).isLessThan(4_000L * blocks * each.length);
         }
     }
 
-    /** Subscribes over a plain socket, since WebSocket clients read ahead. Does not read the response. */
+    /** Subscribes over a plain socket, since WebSocket clients read ahead. Reads the response, and nothing after it. */
     private static Socket subscribe(InetSocketAddress node, String topic) throws IOException {
         Socket socket = new Socket(node.getAddress(), node.getPort());
         socket.setSoTimeout(30_000);
@@ -370,6 +370,10 @@ class SubscriptionTest {
         String call = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"subscribe\",\"params\":[\"" + topic + "\"]}";
         out.write(new byte[] {(byte) 0x81, (byte) (0x80 | call.length()), 0, 0, 0, 0}); // text, masked with zeros
         out.write(call.getBytes(US_ASCII));
+        // Without this wait, the subscription could begin after the blocks that the test adds next.
+        byte[] header = socket.getInputStream().readNBytes(2);
+        assertThat(new String(socket.getInputStream().readNBytes(header[1]), US_ASCII))
+                .contains("\"subscription\"");
         return socket;
     }
 

@@ -44,7 +44,7 @@ record TestOwners(FakeNode node) {
     String request(String member, DevelopmentKeys signer, long sequence, OwnerAction action) {
         SignedOwnerRequest signed = OwnerRequests.sign(
                 OwnerRequests.of(FakeNode.CHAIN, member, sequence, inAnHour(), List.of(action)),
-                signer.operator().signer());
+                signer.owner().signer());
         return "['" + hex(signed.getRequest()) + "','" + hex(signed.getOwnerKey()) + "','" + hex(signed.getSignature())
                 + "']";
     }

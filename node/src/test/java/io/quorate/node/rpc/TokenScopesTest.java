@@ -121,7 +121,7 @@ class TokenScopesTest {
                 call("ci", "system.quorum.reveal", "['security','release','approve','" + zeros + "']"),
                 call("ci", "system.batch.process", "[[" + own + "," + foreign + "]]"))) {
             assertThat(refused.at("/error/code").intValue()).as("%s", refused).isEqualTo(DENIED);
-            assertThat(refused.at("/error/data/scope").textValue()).isEqualTo("vote:security");
+            assertThat(refused.at("/error/data/scope").textValue()).isEqualTo("vote:alice/security");
         }
         assertThat(call("ci", "system.batch.process", "[[" + own + ",['security','release','approve']]]")
                         .has("error"))

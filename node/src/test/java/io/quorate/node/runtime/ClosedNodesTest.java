@@ -20,8 +20,8 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.network.LogCapture;
 import io.quorate.network.p2p.TestPeer;
 import io.quorate.network.p2p.admission.Principal;
-import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
@@ -39,14 +39,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +59,7 @@ class ClosedNodesTest {
     Path directory = Path.of("");
 
     private final int port = TestPeer.freePort();
-    private final List<Node> running = new ArrayList<>();
+    private InProcessCluster cluster;
     private long sequence;
 
     @BeforeEach
@@ -90,39 +86,36 @@ class ClosedNodesTest {
                         local.time(),
                         local.scheme(),
                         local.delta(),
-                        local.blockInterval(),
+                        Duration.ofMillis(200),
                         local.epochDuration(),
                         local.limits(),
                         List.of(acme))
                 .withModules(local.modules())
                 .withAccess(Access.MEMBERS);
-        Files.write(directory.resolve("genesis.json"), GenesisFile.write(genesis));
+        Path written = Files.write(directory.resolve("closed.json"), GenesisFile.write(genesis));
+        // Without bootnodes, a node finds alice by her address in the genesis file.
+        cluster = InProcessCluster.in(directory)
+                .developmentChain(written.toString())
+                .setting("bootnodes", "")
+                .setting("validator", "false")
+                .prepare();
     }
 
     @AfterEach
     void stop() {
-        running.forEach(Node::close);
+        cluster.close();
     }
 
     private static String peerId(DevelopmentKeys keys) {
         return PeerIds.of(keys.node().publicKey()).toString();
     }
 
-    private NodeConfig config(DevelopmentKeys keys, Map<String, String> more) {
-        Map<String, String> settings = new HashMap<>(more);
-        settings.put("chain", directory.resolve("genesis.json").toString());
-        settings.put("validator", String.valueOf(keys == ALICE));
-        return new LocalNodes(directory).config(keys, settings);
-    }
-
     private Node start(DevelopmentKeys keys, Map<String, String> more) {
-        Node node = LocalNodes.start(config(keys, more));
-        running.add(node);
-        return node;
+        return cluster.start(keys.id(), more).node();
     }
 
     private Node startValidator() {
-        return start(ALICE, Map.of("port", String.valueOf(port), "snapshot-interval", "2"));
+        return start(ALICE, Map.of("validator", "true", "port", String.valueOf(port), "snapshot-interval", "2"));
     }
 
     private static BlockTime soon() {
@@ -163,21 +156,14 @@ class ClosedNodesTest {
         return action;
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            if (Thread.interrupted()) {
-                throw new InterruptedException("the test's timeout");
-            }
-        }
+    private void awaitHeight(Node node, Height height) throws InterruptedException {
+        cluster.await("the node is at height " + height, () -> !height.isAfter(node.durable()));
     }
 
-    private static void awaitHeight(Node node, Height height) throws InterruptedException {
-        await(() -> !height.isAfter(node.durable()));
-    }
-
-    private static void awaitRefusal(LogCapture log, String reason) throws InterruptedException {
-        await(() -> log.lines().stream().anyMatch(line -> line.contains("refused by the peer: " + reason)));
+    private void awaitRefusal(LogCapture log, String reason) throws InterruptedException {
+        cluster.await(
+                "a peer refuses, as " + reason,
+                () -> log.lines().stream().anyMatch(line -> line.contains("refused by the peer: " + reason)));
     }
 
     @Test
@@ -190,7 +176,7 @@ class ClosedNodesTest {
 
             awaitRefusal(log, "the node key belongs to no member");
             assertThat(bob.durable()).isEqualTo(Height.ZERO);
-            assertThat(alice.submit(LocalNodes.value(alice, 1)).get())
+            assertThat(alice.submit(empty(alice, DAVE.operator().signer())).get())
                     .map(Rejection::code)
                     .hasValue("UNKNOWN_SENDER");
 
@@ -200,7 +186,7 @@ class ClosedNodesTest {
 
             govern(alice, revokeNodeKey(BOB));
             awaitRefusal(log, "the node key is revoked");
-            await(() -> alice.peers().isEmpty());
+            cluster.await("alice has no peers", () -> alice.peers().isEmpty());
             assertThat(alice.submit(empty(alice, bob.nodeKey())).get())
                     .map(Rejection::code)
                     .hasValue("KEY_REVOKED");
@@ -218,9 +204,13 @@ class ClosedNodesTest {
 
         Node open = start(BOB, Map.of("sync", "snapshot", "peers", "open", "snapshot-interval", "2"));
         assertThat(open.blocks().block(new Height(1))).isEmpty();
-        Map<String, String> settings = new HashMap<>(LocalNodes.bootnodes(open));
-        settings.put("sync", "snapshot");
-        Node anybody = start(DAVE, settings);
+        Node anybody = start(
+                DAVE,
+                Map.of(
+                        "sync",
+                        "snapshot",
+                        "bootnodes",
+                        cluster.node("bob").address().toString()));
 
         awaitHeight(anybody, write(alice, empty(alice, alice.nodeKey())));
         Transaction relayed = empty(alice, ALICE.operator().signer());
@@ -238,24 +228,21 @@ class ClosedNodesTest {
         Height last = govern(alice, addNodeKey(CHARLIE));
         Node bob = start(BOB, Map.of());
         awaitHeight(bob, last);
-        running.remove(alice);
-        alice.close();
+        cluster.stop("alice");
 
         Node charlie = start(CHARLIE, Map.of());
-        bob.addPeer(Multiaddr.parse(LocalNodes.bootnodes(charlie).get("bootnodes")))
-                .get();
+        bob.addPeer(cluster.node("charlie").address()).get();
 
         awaitHeight(charlie, last);
-        await(() -> charlie.parts.network.principal(bob.peerId()).equals(new Principal.Member("acme")));
+        cluster.await(
+                "charlie knows bob as a member",
+                () -> charlie.parts.network.principal(bob.peerId()).equals(new Principal.Member("acme")));
     }
 
     @Test
     void aNodeIsClosedByDefaultAndAValidatorAlways() {
-        assertThat(config(BOB, Map.of()).network().peers()).isEqualTo(NodeConfig.Peers.MEMBERS);
-        assertThat(new LocalNodes(directory).config(BOB, Map.of()).network().peers())
-                .as("on an open chain")
-                .isEqualTo(NodeConfig.Peers.OPEN);
-        assertThatThrownBy(() -> config(ALICE, Map.of("peers", "open")))
+        assertThat(cluster.config("bob", Map.of()).network().peers()).isEqualTo(NodeConfig.Peers.MEMBERS);
+        assertThatThrownBy(() -> cluster.config("alice", Map.of("validator", "true", "peers", "open")))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("a validator accepts only members' nodes");
     }

@@ -2,12 +2,12 @@ package io.quorate.node.runtime;
 
 import io.quorate.chain.Chain;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.Ledger;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
@@ -35,28 +35,26 @@ import java.util.Optional;
 
 /** Writes a valid chain of empty blocks, fifty a second up to now, without running validators. */
 final class LongChain {
-    private static final List<Signer> QUORUM = List.of(
-            DevelopmentKeys.ALICE.consensus().signer(),
-            DevelopmentKeys.BOB.consensus().signer());
-
     private LongChain() {}
 
-    /** Fills a new base path of the chain {@code local}. The last block of each epoch, and the last of all, are certified. */
-    static void write(Path basePath, Genesis genesis, int blocks) {
+    /** Fills a new base path with blocks of a cluster's chain. The last block of each epoch, and the last of all, are certified. */
+    static void write(Path basePath, InProcessCluster cluster, int blocks) {
+        Genesis genesis = cluster.genesis();
         Chain ledger = Ledger.chain(genesis, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
         long now = System.currentTimeMillis();
         try (BasePath base = BasePath.open(basePath);
                 RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT)) {
             store.commit(GenesisBlock.of(genesis, ledger));
             for (int left = blocks - 1; left >= 0; left--) {
-                store.commit(next(store, genesis, ledger, new BlockTime(now - 20L * left), left == 0));
+                store.commit(next(store, cluster, ledger, new BlockTime(now - 20L * left), left == 0));
             }
             store.sync();
         }
     }
 
     private static BlockStore.Commit next(
-            BlockStore store, Genesis genesis, Chain ledger, BlockTime time, boolean newest) {
+            BlockStore store, InProcessCluster cluster, Chain ledger, BlockTime time, boolean newest) {
+        Genesis genesis = cluster.genesis();
         BlockStore.Head head = store.head().orElseThrow();
         BlockStore.EpochStart epoch = head.epoch();
         Height height = head.block().height().next();
@@ -93,7 +91,7 @@ final class LongChain {
                 List.of(),
                 done.changes(),
                 done.events(),
-                last || newest ? Optional.of(certify(genesis, epoch.set(), subject)) : Optional.empty(),
+                last || newest ? Optional.of(certify(cluster, epoch.set(), subject)) : Optional.empty(),
                 last
                         ? Optional.of(new BlockStore.EpochStart(
                                 epoch.epoch().next(), block.id(), height, time, done.stateRoot(), done.next()))
@@ -101,11 +99,13 @@ final class LongChain {
                 List.of());
     }
 
-    private static Certificate certify(Genesis genesis, ValidatorSet set, Subject subject) {
+    private static Certificate certify(InProcessCluster cluster, ValidatorSet set, Subject subject) {
+        Genesis genesis = cluster.genesis();
         BitSet signers = new BitSet();
         List<Signature> signatures = new ArrayList<>();
         for (int index = 0; index < set.size(); index++) {
-            for (Signer signer : QUORUM) {
+            for (Genesis.Member founder : genesis.members()) {
+                Signer signer = cluster.keys(founder.name()).consensus().signer();
                 if (signer.publicKey().equals(set.validators().get(index).key())) {
                     signers.set(index);
                     signatures.add(signer.sign(SigningBytes.of(genesis.chain(), subject)));

@@ -3,9 +3,9 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.network.LogCapture;
+import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
@@ -31,7 +31,6 @@ import io.quorate.storage.snapshot.Snapshots;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -47,8 +46,7 @@ class ScheduledMaintenanceTest {
     @TempDir
     Path directory;
 
-    private final Genesis genesis =
-            new LocalNodes(Path.of(".")).config(DevelopmentKeys.ALICE, Map.of()).genesis();
+    private final Genesis genesis = Chains.load("local");
 
     @Test
     void theNodeKeepsTheNewestBlocksAndMakesSnapshots() throws Exception {

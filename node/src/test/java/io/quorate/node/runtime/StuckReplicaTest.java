@@ -1,20 +1,13 @@
 package io.quorate.node.runtime;
 
-import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.keystore.Keystore;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.limits.ResourceScope;
-import io.quorate.network.transport.Clocks;
-import io.quorate.node.rpc.RpcConfig;
-import io.quorate.node.rpc.builtin.InstanceKeys;
-import io.quorate.node.rpc.server.RpcServer;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.runtime.core.Inbox;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.types.PeerId;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,8 +15,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -40,15 +31,10 @@ class StuckReplicaTest {
     void callsAreAnsweredWhileTheReplicasThreadIsStuck() throws Exception {
         CountDownLatch stuck = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
-        InstanceKeys keys = new InstanceKeys(
-                Keystore.open(directory.resolve("instances")),
-                Optional.empty(),
-                ALICE.operator().signer(),
-                SignatureSchemes.ed25519(),
-                10);
-        RpcConfig config = RpcConfig.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        try (Node node = LocalNodes.start(new LocalNodes(directory).config(ALICE, Map.of("chain", "dev")));
-                RpcServer server = RpcServer.start(config, node, keys, Clocks.system())) {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).validators("alice").start()) {
+            ClusterNode server = cluster.node("alice");
+            Node node = server.node();
             node.parts.inbox.offer(
                     ResourceScope.validatorOf("nobody").connection(""),
                     Inbox.Lane.CONSENSUS,
@@ -67,7 +53,7 @@ class StuckReplicaTest {
         }
     }
 
-    private static void assertAnswered(RpcServer server) throws Exception {
+    private static void assertAnswered(ClusterNode server) throws Exception {
         for (String method :
                 List.of("chain.head", "consensus.state", "consensus.validators", "consensus.health", "net.peers")) {
             assertThat(call(server, method)).as(method).contains("\"result\"");
@@ -82,9 +68,8 @@ class StuckReplicaTest {
         }
     }
 
-    private static String call(RpcServer server, String method) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + server.address().getPort() + "/"))
+    private static String call(ClusterNode server, String method) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(server.rpcUrl()))
                 .timeout(Duration.ofSeconds(30))
                 .POST(HttpRequest.BodyPublishers.ofString(
                         "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"" + method + "\"}"))

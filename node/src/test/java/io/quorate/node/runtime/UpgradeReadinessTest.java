@@ -108,7 +108,8 @@ class UpgradeReadinessTest {
                 .setName("added")
                 .setVersion(1);
         Operation request = OwnerRequests.operation(OwnerRequests.sign(
-                OwnerRequests.of(genesis.chain(), "alice", 1, expiry, List.of(approve.build())), alice));
+                OwnerRequests.of(genesis.chain(), "alice", 1, expiry, List.of(approve.build())),
+                DevelopmentKeys.ALICE.owner().signer()));
         Transaction.Draft draft = new Transaction.Draft(
                 genesis.chain(), alice.publicKey(), new Transaction.Salt(0, 0), expiry, List.of(request.encode()));
         execute(draft.signed(alice.sign(draft.signingBytes())));

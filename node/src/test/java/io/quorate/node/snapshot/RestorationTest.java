@@ -76,7 +76,7 @@ class RestorationTest {
             try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
                 assertThat(store.head().orElseThrow().block()).isEqualTo(offer.block());
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
-                assertThat(new LedgerQueries(store.state()).value("key7")).isPresent();
+                assertThat(new LedgerQueries(store.state()).value("alice/key7")).isPresent();
             }
         }
         assertThat(directory.resolve("restoring")).doesNotExist();

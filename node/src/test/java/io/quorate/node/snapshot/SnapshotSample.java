@@ -90,12 +90,12 @@ final class SnapshotSample {
         state.apply(first.changes());
         List<byte[]> operations = Stream.iterate(0, number -> number + 1)
                 .limit(VALUES)
-                .map(number ->
-                        new KvOperation.PutValue("key" + number, Bytes.ofText("value"), Optional.empty()).encode())
+                .map(number -> new KvOperation.PutValue("alice/key" + number, Bytes.ofText("value"), Optional.empty())
+                        .encode())
                 .toList();
         Transaction transaction = new Transaction.Draft(
                         genesis.chain(),
-                        DevelopmentKeys.DAVE.operator().publicKey(),
+                        DevelopmentKeys.ALICE.operator().publicKey(),
                         new Transaction.Salt(0, 0),
                         genesis.time().plus(Duration.ofMinutes(1)),
                         operations)

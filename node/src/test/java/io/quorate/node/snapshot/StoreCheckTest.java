@@ -7,13 +7,12 @@ import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.Ledger;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.runtime.LocalNodes;
-import io.quorate.node.runtime.Node;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
@@ -22,7 +21,6 @@ import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Transaction;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
@@ -61,7 +59,9 @@ class StoreCheckTest {
     }
 
     private NodeConfig stoppedNode(Duration epoch) throws Exception {
-        NodeConfig usual = new LocalNodes(directory).config(DevelopmentKeys.ALICE, Map.of("chain", "dev"));
+        NodeConfig usual =
+                InProcessCluster.in(directory).validators("alice").prepare().config("alice", Map.of());
+        // A genesis file cannot state an epoch of less than a second.
         Genesis dev = usual.genesis();
         Genesis genesis = new Genesis(
                         dev.chain(),
@@ -87,12 +87,9 @@ class StoreCheckTest {
                 usual.metrics(),
                 usual.log(),
                 usual.memory());
-        try (Node node = LocalNodes.start(config)) {
+        try (ClusterNode node = new ClusterNode(config)) {
             for (int i = 0; i < TRANSACTIONS; i++) {
-                Transaction transaction = LocalNodes.value(node, i);
-                assertThat(node.submit(transaction).get(1, TimeUnit.MINUTES)).isEmpty();
-                assertThat(node.whenFinal(transaction.id()).get(1, TimeUnit.MINUTES))
-                        .isNotNull();
+                node.write("key" + i, "value").get(1, TimeUnit.MINUTES);
             }
         }
         return config;

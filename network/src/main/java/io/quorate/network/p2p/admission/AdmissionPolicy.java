@@ -11,17 +11,15 @@ import java.util.Set;
  * @param fresh whether this node's newest final block is recent, so that the roster is
  */
 public record AdmissionPolicy(Mode mode, Roster roster, boolean fresh) {
-    /** Admits everybody, and knows no member. */
-    public static final AdmissionPolicy OPEN = new AdmissionPolicy(Mode.OPEN_CHAIN, Roster.EMPTY, true);
+    /** Admits everybody as the public, and knows no member. */
+    public static final AdmissionPolicy OPEN = new AdmissionPolicy(Mode.OPEN, Roster.EMPTY, true);
 
     /** Whom a node serves. */
     public enum Mode {
         /** Members, and the peers that the operator named. */
         CLOSED,
-        /** Everybody, on a chain of members. */
-        OPEN_NODE,
-        /** Everybody, on an open chain. */
-        OPEN_CHAIN
+        /** Also everybody else, as the public. */
+        OPEN
     }
 
     /**
@@ -61,10 +59,9 @@ public record AdmissionPolicy(Mode mode, Roster roster, boolean fresh) {
 
     /** Whether this node passes on the address record of another node with these keys. */
     public boolean relays(PublicKey nodeKey, Optional<PublicKey> consensusKey) {
-        return mode == Mode.OPEN_CHAIN
-                || roster.member(nodeKey, consensusKey)
-                        .filter(member -> !roster.expelled().contains(member))
-                        .isPresent();
+        return roster.member(nodeKey, consensusKey)
+                .filter(member -> !roster.expelled().contains(member))
+                .isPresent();
     }
 
     /** The same policy, which also admits these validators. A new set is known before the roster is read again. */

@@ -69,21 +69,20 @@ class AdmissionPolicyTest {
                 .isEqualTo(new AdmissionDecision.Denied(ConnectionRefusal.Cause.KEY_REVOKED));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"OPEN_NODE", "OPEN_CHAIN"})
-    void anOpenNodeAdmitsUnknownAndRevokedKeysAsThePublic(Mode mode) {
-        AdmissionPolicy open = new AdmissionPolicy(mode, ROSTER, false);
+    @Test
+    void anOpenNodeAdmitsUnknownAndRevokedKeysAsThePublic() {
+        AdmissionPolicy open = new AdmissionPolicy(Mode.OPEN, ROSTER, false);
         assertThat(open.decide(UNKNOWN, NONE, false)).isEqualTo(new AdmissionDecision.Admitted(Principal.PUBLIC));
         assertThat(open.decide(REVOKED, NONE, true)).isEqualTo(new AdmissionDecision.Admitted(Principal.PUBLIC));
     }
 
     @ParameterizedTest
     @EnumSource
-    void recordsOfOthersThanMembersAreRelayedOnlyOnAnOpenChain(Mode mode) {
+    void onlyRecordsOfMembersAreRelayed(Mode mode) {
         AdmissionPolicy policy = new AdmissionPolicy(mode, ROSTER, true);
         assertThat(policy.relays(ACME_NODE, NONE)).isTrue();
         assertThat(policy.relays(UNKNOWN, Optional.of(BOLT_VALIDATOR))).isTrue();
-        assertThat(policy.relays(UNKNOWN, NONE)).isEqualTo(mode == Mode.OPEN_CHAIN);
+        assertThat(policy.relays(UNKNOWN, NONE)).isFalse();
     }
 
     @Test

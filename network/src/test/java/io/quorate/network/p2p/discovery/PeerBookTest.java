@@ -25,9 +25,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +42,11 @@ class PeerBookTest {
     private static final AddressRange HERE = range("10.1.0.1");
     private static final AddressRange THERE = range("10.2.0.1");
     private static final Signer VALIDATOR = SignatureSchemes.ed25519().signer(new byte[32]);
+
+    /** The tests use the same few thousand keys and records again and again, and signing them takes most of the time. */
+    private static final Map<Integer, NodeKey> KEYS = new ConcurrentHashMap<>();
+
+    private static final Map<List<?>, PeerRecord> RECORDS = new ConcurrentHashMap<>();
 
     private static final List<PeerRecord> KNOWN = IntStream.range(0, 3_000)
             .mapToObj(i -> i % 100 == 0 ? validatorRecord(i, 1, inventedHost(i)) : record(i, 1, inventedHost(i)))
@@ -353,6 +360,10 @@ class PeerBookTest {
     }
 
     private static NodeKey key(int number) {
+        return KEYS.computeIfAbsent(number, PeerBookTest::newKey);
+    }
+
+    private static NodeKey newKey(int number) {
         byte[] seed = new byte[32];
         Arrays.fill(seed, (byte) 9);
         seed[0] = (byte) number;
@@ -374,7 +385,9 @@ class PeerBookTest {
 
     private static PeerRecord record(int number, long version, Multiaddr address, Optional<Signer> validator) {
         Identity identity = new Identity(key(number), TestPeer.CHAIN, SignatureSchemes.ed25519(), validator);
-        return PeerRecord.sign(identity, version, List.of(address));
+        return RECORDS.computeIfAbsent(
+                List.of(number, version, address, validator),
+                unused -> PeerRecord.sign(identity, version, List.of(address)));
     }
 
     @Test

@@ -1,0 +1,30 @@
+package io.quorate.node.rpc;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.module.ModuleJar;
+import io.quorate.modules.Ledger;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.config.Chains;
+import io.quorate.protocol.types.ModuleSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes a cluster whose chain has {@link CounterModule}, and alice as its only member. */
+public final class CounterChain {
+    private CounterChain() {}
+
+    public static InProcessCluster.Builder in(Path directory) throws IOException {
+        ModuleJar jar = ModuleJar.read(CounterModule.jar(directory));
+        List<ModuleSpec> specs = new ArrayList<>(Ledger.SPECS);
+        specs.add(jar.spec(new CounterModule().schema()));
+        JsonNode modules =
+                GenesisFormat.tree(Chains.load("dev").withModules(specs)).get("modules");
+        return InProcessCluster.in(directory)
+                .validators("alice")
+                .genesis(json -> json.set("modules", modules))
+                .setting("module", jar.file().toString());
+    }
+}

@@ -33,6 +33,19 @@
           </signaturesFiles>
         </configuration>
       </plugin>
+      <plugin>
+        <!-- The tests of the built-in modules use the tests' chain. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

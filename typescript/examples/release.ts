@@ -4,8 +4,6 @@ import { createHash, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import {
   Client,
-  createSigner,
-  generateSeed,
   parseGenesis,
   parsePolicy,
   PolicyUnmetError,
@@ -16,6 +14,7 @@ import {
   type Operation,
   type Signer,
 } from "@quorate/client";
+import { register } from "./register.js";
 
 const [url = "http://127.0.0.1:9944", genesisFile] = process.argv.slice(2);
 const client = new Client(url);
@@ -36,13 +35,11 @@ const send = async (signer: Signer, ...operations: Operation[]) => {
   if (answer.status !== "succeeded") throw new Error(answer.status === "failed" ? answer.message : answer.status);
   return answer.height;
 };
-const newSigner = () => createSigner("ed25519", generateSeed("ed25519"));
 const digest = (artifact: string) => createHash("sha256").update(artifact).digest("hex");
 
-// Each reviewer registers a key. Names are never reused, so each run has its own.
+// Each reviewer is an instance with a key of its own. Names are never reused, so each run has its own.
 const run = randomUUID().slice(0, 8);
-const reviewers = ["ann", "ben", "cleo"].map((name) => ({ instanceId: `${name}-${run}`, signer: newSigner() }));
-await Promise.all(reviewers.map(({ instanceId, signer }) => send(signer, quorum.register({ instanceId }))));
+const reviewers = await Promise.all(["ann", "ben", "cleo"].map((name) => register(client, `${name}-${run}`)));
 
 const policyText = JSON.stringify({
   chain: genesis.chainId,
@@ -53,10 +50,10 @@ const policyText = JSON.stringify({
 const policy = parsePolicy(genesis, policyText);
 
 // The pipeline asks, and two reviewers vote for the artifact's hash.
-const pipeline = newSigner();
-const topic = `release-${run}`;
+const pipeline = await register(client, `pipeline-${run}`, ["release-"]);
+const topic = `${pipeline.member}/release-${run}`;
 const value = digest("version 1.4.0");
-const fromHeight = await send(pipeline, quorum.open({ decision: topic, ...policy.rules }));
+const fromHeight = await send(pipeline.signer, quorum.open({ decision: topic, ...policy.rules }));
 for (const { instanceId, signer } of reviewers.slice(0, 2)) {
   await send(signer, quorum.vote({ instanceId, decision: topic, value }));
 }

@@ -23,7 +23,6 @@ export interface Genesis {
   readonly name: string;
   /** In hex. */
   readonly chainId: string;
-  readonly access: "members" | "open";
   /** The signature schemes of votes. Transactions may also use Ed25519. */
   readonly schemes: readonly string[];
   /** The first validator set. */
@@ -50,7 +49,6 @@ const staking = object({
   invalidProposalPenalty: withDefault(uint63, 100n),
   reputation: withDefault(boolean, true),
   age: withDefault(boolean, true),
-  allotments: withDefault(list(object({ accountKey: hex, stake: uint63 })), []),
 });
 const moduleEntry = map(
   object({
@@ -65,7 +63,6 @@ const genesisFile = object({
   format: oneOf("quorate-genesis-1"),
   name: text,
   development: boolean,
-  access: oneOf("members", "open"),
   time,
   scheme: map(text, (names) => names.replace(/falcon-1024(?=,|$)/g, "falcon-1024-round3")),
   delta: duration,
@@ -76,7 +73,7 @@ const genesisFile = object({
   maxBlockOperations: withDefault(uint63, 10_000n),
   storageBudget: optional(object({ bytes: uint63, period: duration })),
   validators: list(
-    object({ name: text, consensusKey: hex, accountKey: hex, stake: uint63, file: optional(memberFile) }),
+    object({ name: text, consensusKey: hex, account: hex, stake: uint63, file: optional(memberFile) }),
     1,
   ),
   staking: withDefault(staking, {}),
@@ -105,7 +102,6 @@ export function parseGenesis(content: Content): Genesis {
     return {
       name: file.name,
       chainId: toHex(hash("quorate.genesis.v1", stringifyJson(canonical))),
-      access: file.access,
       schemes: file.scheme.split(","),
       validators: file.validators.map(({ consensusKey, stake }) => ({
         key: fromHex(consensusKey),

@@ -37,7 +37,7 @@ export interface Policy {
 const QUORUMS = { majority: QuorumKind.MAJORITY, supermajority: QuorumKind.SUPERMAJORITY, groups: QuorumKind.GROUPS };
 const WEIGHTINGS = { equal: Weighting.EQUAL, stake: Weighting.STAKE, effective: Weighting.EFFECTIVE };
 
-const name = matching(/^([\w.-]{1,64}\/)?[\w.-]{1,64}$/, "an instance's name, such as acme/ann");
+const name = matching(/^[\w.-]{1,64}\/[\w.-]{1,64}$/, "an instance's full name, such as acme/ann");
 // Names are ASCII, so this sorts them by their bytes.
 const sortedNames = map(list(name, 1, 1000), (names) => names.sort());
 const address = map(matching(/^([0-9a-f]{2}){1,4096}$/i, "a key in hex"), (hex) => addressOf(fromHex(hex)));
@@ -74,7 +74,6 @@ export function parsePolicy(genesis: Genesis, content: Content): Policy {
     const names = "groups" in file ? file.groups.flat() : file.electors;
     wellFormed(chain === genesis.chainId, `its chain must be that of the genesis file, ${genesis.chainId}`);
     wellFormed(new Set(names).size === names.length, "an elector is named twice");
-    for (const name of names) wellFormed(genesis.access === "open" || name.includes("/"), `write MEMBER/${name}`);
     for (const { elector } of keys ?? []) wellFormed(names.includes(elector), `${elector} has a key but is no elector`);
     const electorate = "groups" in file ? grouped(file.groups, file.minGroups, file.perGroup) : listed(names);
     const rules = { electorate, quorum: QUORUMS[file.quorum], weighting: WEIGHTINGS[file.weighting] };

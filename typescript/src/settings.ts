@@ -35,7 +35,7 @@ export function canonicalSettings(module: string, given?: Json, schemaHex?: stri
 function builtInDefaults(module: string): ReflectMessage {
   if (module === "kv") return reflect(KvSettings, create(KvSettings, { maxKeys: 1_000_000n, maxBytes: GIB }));
   wellFormed(module === "quorum", `the module ${module} is not built in, so it needs a jar`);
-  const defaults = { maxInstances: 10_000n, maxOpenDecisions: 100_000n, maxBytes: GIB, retentionMillis: WEEK_MILLIS };
+  const defaults = { maxOpenDecisions: 100_000n, maxBytes: GIB, retentionMillis: WEEK_MILLIS };
   return reflect(QuorumSettings, create(QuorumSettings, defaults));
 }
 

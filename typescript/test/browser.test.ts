@@ -10,11 +10,18 @@ import { env } from "./support.js";
 declare const quorate: typeof import("@quorate/client");
 
 /** Runs in the page. */
-async function writeAndProve({ url, genesisFile, key }: Record<"url" | "genesisFile" | "key", string>) {
+async function writeAndProve({ url, genesisFile, name }: Record<"url" | "genesisFile" | "name", string>) {
   const client = new quorate.Client(url);
   const genesis = quorate.parseGenesis(genesisFile);
   const scheme = genesis.schemes.at(-1) as SchemeName;
   const signer = quorate.createSigner(scheme, quorate.generateSeed(scheme));
+  const member = (await client.call("system.identity")).member as string;
+  const { owner } = (await client.call("member.get", { name: member })).member as { owner: string };
+  const proof = quorate.toHex(await quorate.proveInstanceKey(signer, member, quorate.fromHex(owner)));
+  const publicKey = quorate.toHex(signer.publicKey);
+  await client.call("system.register", { instanceId: name, prefixes: [name], publicKey, proof });
+
+  const key = `${member}/${name}`;
   const operations = [quorate.kv.put({ key, value: new TextEncoder().encode("blue") })];
   const transaction = await quorate.signTransaction(genesis, signer, {
     operations,
@@ -50,6 +57,6 @@ test("the bundle signs, submits, subscribes and verifies in Chromium", async (t)
   // By default, a node accepts only pages of its own origin.
   await page.goto(url);
   await page.evaluate(`${bundle.outputFiles[0]!.text}; void (globalThis.quorate = quorate)`);
-  const outcome = await page.evaluate(writeAndProve, { url, genesisFile, key: `ts-${randomUUID()}` });
+  const outcome = await page.evaluate(writeAndProve, { url, genesisFile, name: `ts-${randomUUID()}` });
   assert.deepEqual(outcome, { streamed: true, proven: "blue" });
 });

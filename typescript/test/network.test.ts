@@ -4,7 +4,8 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import * as quorate from "@quorate/client";
 import { kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
-import { InstanceSchema } from "@quorate/client/proto/quorum";
+import { InstanceSchema } from "@quorate/client/proto/members";
+import { register } from "../examples/register.js";
 import { env } from "./support.js";
 
 const urls = env("QUORATE_RPC").split(",");
@@ -13,8 +14,10 @@ const reader = new quorate.Client(urls.at(-1)!);
 const genesis = quorate.parseGenesis(readFileSync(env("QUORATE_GENESIS")));
 const value = Uint8Array.of(1, 2, 3);
 
-const unique = () => `ts-${randomUUID()}`;
-const newSigner = (scheme: SchemeName = "ed25519") => quorate.createSigner(scheme, quorate.generateSeed(scheme));
+const newInstance = (scheme?: SchemeName) => register(writer, `ts-${randomUUID()}`, ["ts-"], scheme);
+const { member, signer: sender } = await newInstance();
+const unique = () => `${member}/ts-${randomUUID()}`;
+const newSigner = (scheme: SchemeName) => quorate.createSigner(scheme, quorate.generateSeed(scheme));
 
 /** Returns once the reader has the transaction's block too. */
 async function send(signer: Signer, ...operations: Operation[]) {
@@ -34,10 +37,10 @@ function fetchReceipt(about: quorate.About, pin?: quorate.Pin) {
 }
 
 for (const scheme of ["ed25519", "ml-dsa-65", "ed25519+ml-dsa-65"] as const) {
-  const signer = newSigner(scheme);
   const key = unique();
   if (scheme === "ed25519" || genesis.schemes.includes(scheme)) {
     test(`${scheme} writes a key`, async () => {
+      const { signer } = await newInstance(scheme);
       await send(signer, kv.put({ key, value }));
       const { entry } = quorate.verifyKey(genesis, await fetchReceipt({ key }), key);
       assert.deepEqual(entry?.value, value);
@@ -45,6 +48,7 @@ for (const scheme of ["ed25519", "ml-dsa-65", "ed25519+ml-dsa-65"] as const) {
     });
   } else {
     test(`${scheme} is not of this chain, so both client and node refuse it`, async () => {
+      const signer = newSigner(scheme);
       const content = { operations: [kv.put({ key, value })], expiryMillis: await writer.expiry() };
       await assert.rejects(quorate.signTransaction(genesis, signer, content), quorate.UnsupportedSchemeError);
       const forced = await quorate.signTransaction({ ...genesis, schemes: [scheme] }, signer, content);
@@ -54,7 +58,7 @@ for (const scheme of ["ed25519", "ml-dsa-65", "ed25519+ml-dsa-65"] as const) {
 }
 
 test("a transaction executes once, and its receipt proves no other", async () => {
-  const { transaction, answer } = await send(newSigner(), kv.put({ key: unique(), value }));
+  const { transaction, answer } = await send(sender, kv.put({ key: unique(), value }));
   assert.deepEqual(await writer.submit(transaction), answer);
   const receipt = await fetchReceipt({ tx: transaction.id });
   const { block, ...outcome } = quorate.verifyTransaction(genesis, receipt, transaction);
@@ -64,7 +68,7 @@ test("a transaction executes once, and its receipt proves no other", async () =>
 });
 
 test("a failure is proven", async () => {
-  const { transaction, answer } = await send(newSigner(), kv.delete({ key: unique() }));
+  const { transaction, answer } = await send(sender, kv.delete({ key: unique() }));
   const proven = quorate.verifyTransaction(genesis, await fetchReceipt({ tx: transaction.id }), transaction);
   assert.equal(answer.status === "failed" && answer.code, "NO_SUCH_KEY");
   assert.equal(proven.status === "failed" && proven.failure.code, "NO_SUCH_KEY");
@@ -73,7 +77,7 @@ test("a failure is proven", async () => {
 test("an expired transaction is proven never to execute, for its own expiry only", async () => {
   // The proof is available from two to ten minutes after the expiry.
   const expiryMillis = (await reader.head()).timeMillis - 180_000n;
-  const { id } = await quorate.signTransaction(genesis, newSigner(), { operations: [], expiryMillis });
+  const { id } = await quorate.signTransaction(genesis, sender, { operations: [], expiryMillis });
   const receipt = await fetchReceipt({ tx: id, expiryMillis });
   assert.equal(quorate.verifyTransaction(genesis, receipt, { id, expiryMillis }).status, "expired");
   assert.throws(() => quorate.verifyTransaction(genesis, receipt, { id, expiryMillis: 1n }), { check: "claim" });
@@ -82,7 +86,7 @@ test("an expired transaction is proven never to execute, for its own expiry only
 test("an absent key is proven, and says nothing about another key or table", async () => {
   const key = unique();
   const receipt = await fetchReceipt({ key });
-  const instance = { table: "quorum/instances", key, schema: InstanceSchema };
+  const instance = { table: "members/instances", key, schema: InstanceSchema };
   assert.equal(quorate.verifyKey(genesis, receipt, key).entry, undefined);
   assert.throws(() => quorate.verifyKey(genesis, receipt, "other"), { check: "claim" });
   assert.throws(() => quorate.verifyEntry(genesis, receipt, instance), { check: "claim" });
@@ -91,21 +95,24 @@ test("an absent key is proven, and says nothing about another key or table", asy
 
 test("an entry of a table is proven from a pin", async () => {
   const pin = await reader.head();
-  const about = { table: "quorum/instances", key: unique() };
-  await send(newSigner(), quorum.register({ instanceId: about.key }));
+  const { instanceId, signer } = await newInstance();
+  const about = { table: "members/instances", key: instanceId };
+  // An empty transaction waits until the reader has the registration.
+  await send(signer);
   const receipt = await fetchReceipt(about, pin);
   const verify = (pin: quorate.Pin) => quorate.verifyEntry(genesis, receipt, { ...about, schema: InstanceSchema }, pin);
-  assert.equal(verify(pin).entry?.id, about.key);
+  assert.deepEqual(verify(pin).entry?.key, signer.publicKey);
   assert.throws(() => verify({ ...pin, id: pin.parent }), quorate.ReceiptRefusedError);
 });
 
 test("a decision is streamed, proven, and approved only by its own policy", async () => {
-  const [signer, instanceId, topic] = [newSigner(), unique(), unique()];
+  const { instanceId, signer } = await newInstance();
+  const topic = unique();
   const policyOf = (elector: string) =>
     quorate.parsePolicy(genesis, JSON.stringify({ chain: genesis.chainId, groups: [[elector]], quorum: "groups" }));
   const policy = policyOf(instanceId);
   const expected = { topic, value: "yes" };
-  const opened = await send(signer, quorum.register({ instanceId }), quorum.open({ decision: topic, ...policy.rules }));
+  const opened = await send(signer, quorum.open({ decision: topic, ...policy.rules }));
   const early = await fetchReceipt({ decision: topic });
   assert.throws(() => quorate.requireApproval(policy, early, expected), { check: "closed" });
 
@@ -127,5 +134,5 @@ test("a decision is streamed, proven, and approved only by its own policy", asyn
   assert.equal(quorate.verifyDecision(genesis, receipt, topic).decision?.unapprovedResult, "yes");
   assert.throws(() => quorate.verifyDecision(genesis, receipt, "other"), { check: "claim" });
   assert.deepEqual(quorate.requireApproval(policy, receipt, expected).approvers, [instanceId]);
-  assert.throws(() => quorate.requireApproval(policyOf("other"), receipt, expected), { check: "electors" });
+  assert.throws(() => quorate.requireApproval(policyOf(unique()), receipt, expected), { check: "electors" });
 });

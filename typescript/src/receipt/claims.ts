@@ -12,7 +12,6 @@ const TABLES = new Map([
   ["decision", "quorum/decisions"],
   ["electors", "quorum/electorates"],
   ["ballot", "quorum/ballots"],
-  ["instance", "quorum/instances"],
   ["key", "kv/values"],
 ]);
 const TABLE_NAME = /^[a-z][a-z0-9_-]{0,31}\/[a-z][a-z0-9_-]{0,31}$/;

@@ -15,7 +15,7 @@ test("JSON is strict", () => {
 
 test("mistakes that plain JavaScript allows are explained", () => {
   assert.throws(() => kv.put({ key: "a", value: "text" as never }), /bytes as a Uint8Array/);
-  assert.throws(() => verifyAnyReceipt(genesisNamed("open"), {} as never), /unparsed text/);
+  assert.throws(() => verifyAnyReceipt(genesisNamed("basic"), {} as never), /unparsed text/);
   assert.throws(() => createSigner("Ed25519" as never, new Uint8Array(32)), /use ed25519/);
 });
 
@@ -25,7 +25,7 @@ test("__proto__ is an ordinary member", () => {
 
 test("a receipt full of empty steps is refused before it fills the memory", () => {
   for (const receipt of [Buffer.alloc(10 << 20, "1200", "hex"), `{"steps":[${"{},".repeat(5e6)}{}]}`]) {
-    assert.throws(() => verifyAnyReceipt(genesisNamed("open"), receipt), { check: "form", message: /too many/ });
+    assert.throws(() => verifyAnyReceipt(genesisNamed("basic"), receipt), { check: "form", message: /too many/ });
   }
 });
 

@@ -1,7 +1,11 @@
 package io.quorate.benchmarks;
 
 import io.quorate.chain.Chain;
+import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.StakeTotals;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -22,7 +26,6 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
-import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -35,11 +38,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A ledger with its state in memory, advanced block by block. Transaction signatures are neither made nor checked. */
 final class LedgerState {
     static final int MAX_BLOCK_TRANSACTIONS = 10_000;
+
+    /** A member without stake, and the name of its operator key. */
+    static final String CLIENT = "client";
 
     private static final SignatureScheme ED25519 = SignatureSchemes.ed25519();
     private static final Signature UNCHECKED = Signature.of(new byte[64]);
@@ -61,7 +68,7 @@ final class LedgerState {
      * Starts at genesis.
      *
      * @param validators number of validators in the first set, each with stake {@value #STAKE}
-     * @param outsiders number of accounts with the same stake outside the validator set
+     * @param outsiders number of further members, with the same stake and no validator
      */
     LedgerState(int validators, int outsiders) {
         this(validators, outsiders, Ledger.SPECS);
@@ -81,19 +88,38 @@ final class LedgerState {
                         IntStream.range(0, validators)
                                 .mapToObj(LedgerState::member)
                                 .toList())
-                .withStaking(new Staking(
-                        Staking.DEFAULT.equivocationPenalty(),
-                        Staking.DEFAULT.invalidProposalPenalty(),
-                        true,
-                        true,
-                        IntStream.range(0, outsiders)
-                                .mapToObj(
-                                        number -> new Staking.Allotment(key(outsider(number)), new VotingPower(STAKE)))
-                                .toList()))
                 .withModules(modules);
         this.set = genesis.validators();
         this.ledger = Ledger.chain(genesis, ED25519, ED25519);
         apply(ledger.genesis(genesis).changes());
+        plant(state -> {
+            admit(state, CLIENT, key(CLIENT));
+            for (int number = 0; number < outsiders; number++) {
+                PublicKey account = key(outsider(number));
+                admit(state, "outsider-" + number, account);
+                StakeTotals.open(state, ValidatorAccount.outside(account, new VotingPower(STAKE)));
+            }
+        });
+    }
+
+    /** Adds a member without stake, whose one key is both its owner key and its operator key. */
+    private static void admit(Overlay state, String name, PublicKey key) {
+        new MemberRegistry(state, event -> {}).found(new Genesis.Member(name, key, key, new VotingPower(STAKE)));
+    }
+
+    /** Registers instances that may write all names of their member. The key of each has the instance's name. */
+    void register(List<String> instances) {
+        plant(state -> {
+            MemberRegistry registry = new MemberRegistry(state, event -> {});
+            instances.forEach(instance -> registry.registerInstance(instance, key(instance), List.of("")));
+        });
+    }
+
+    /** Changes the state without a block, because the signatures of these changes would take most of a setup's time. */
+    private void plant(Consumer<Overlay> change) {
+        Overlay state = new Overlay(entries);
+        change.accept(state);
+        apply(StateChanges.of(entries, state.changes()));
     }
 
     /** Name of the account of the genesis validator with this number. */
@@ -105,7 +131,7 @@ final class LedgerState {
         return "consensus " + validator;
     }
 
-    /** Name of an account with stake outside the validator set. */
+    /** Name of the account of a member that has stake and no validator. */
     static String outsider(int number) {
         return "outsider " + number;
     }

@@ -32,12 +32,12 @@ final class ValidatorOperations {
 
     private ValidatorOperations() {}
 
-    /** An account outside the validator set asks to join. */
+    /** A member outside the validator set asks to join. */
     static Operation join(LedgerState state, int number) {
         Signer key = LedgerState.signer("joining " + number);
         byte[] statement =
                 KeyProofs.join(state.chain(), LedgerState.key(LedgerState.outsider(number)), key.publicKey());
-        return new StakingOperation.Join("joining-" + number, key.publicKey(), key.sign(statement));
+        return new StakingOperation.Join(key.publicKey(), key.sign(statement));
     }
 
     /** A validator replaces its consensus key. */

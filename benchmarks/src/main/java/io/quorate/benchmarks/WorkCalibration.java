@@ -14,7 +14,6 @@ import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.modules.values.KvOperation.DeleteValue;
 import io.quorate.modules.values.KvOperation.PutValue;
@@ -51,7 +50,7 @@ public final class WorkCalibration {
     private static final PublicKey SENDER = LedgerState.key(LedgerState.account(0));
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final List<String> IDS = IntStream.range(0, Electorate.MAX_SIZE)
-            .mapToObj(i -> Integer.toString(i, 36))
+            .mapToObj(i -> own(Integer.toString(i, 36)))
             .toList();
 
     private final LedgerState state = new LedgerState(4, 0);
@@ -72,7 +71,7 @@ public final class WorkCalibration {
         prepare(1, 1, i -> put("long", KvOperation.MAX_VALUE_BYTES));
         measure("new values, one per transaction", 1, i -> put("n" + i, 8));
         measure("new values, 250 per transaction", 250, i -> put("n" + i, 8));
-        measure("failing reads of 32 KiB", 1, i -> new DeleteValue("long", Optional.of(Bytes.ofText("x"))));
+        measure("failing reads of 32 KiB", 1, i -> new DeleteValue(own("long"), Optional.of(Bytes.ofText("x"))));
     }
 
     private void signatures() {
@@ -86,7 +85,7 @@ public final class WorkCalibration {
     }
 
     private void decisions() {
-        prepare(IDS.size(), 250, i -> new RegisterInstance(IDS.get(i)));
+        state.register(IDS);
         measure("first votes", 250, i -> vote(0, "n" + i, "v"));
         measure(
                 "openings with 1,000 electors",
@@ -97,7 +96,7 @@ public final class WorkCalibration {
         Electorate groups =
                 new Electorate.Grouped(IDS.stream().limit(100).map(List::of).toList(), 2, 1);
         prepare(100, 1, i -> open("groups" + i, groups, QuorumKind.GROUPS, FAR_DEADLINE));
-        measure("different votes of 100 groups", 100, i -> vote(i % 100, "groups" + i / 100, "v" + i));
+        measure("different votes of 100 groups", 1, i -> vote(i % 100, "groups" + i / 100, "v" + i));
         prepare(1_000, 10, i -> vote(0, "long" + i, LONG_VOTE));
         measure("votes that decide values of 4 KiB", 10, i -> vote(1, "long" + i, "v"));
         BlockTime thirdBlock = state.time().plus(Duration.ofMillis(2 * LedgerState.BLOCK_MILLIS));
@@ -106,25 +105,29 @@ public final class WorkCalibration {
         measure("the same, while 100 such decisions expire", 10, i -> vote(1, "long" + i, "v"));
     }
 
+    private static String own(String name) {
+        return LedgerState.name(0) + "/" + name;
+    }
+
     private static Operation put(String key, int bytes) {
-        return new PutValue(key, Bytes.of(new byte[bytes]), Optional.empty());
+        return new PutValue(own(key), Bytes.of(new byte[bytes]), Optional.empty());
     }
 
     private static Operation vote(int instance, String topic, String value) {
-        return new CastVote(IDS.get(instance), topic, value, Optional.empty());
+        return new CastVote(IDS.get(instance), own(topic), value, Optional.empty());
     }
 
     private static Operation open(String topic, Electorate electorate, QuorumKind quorum, long deadlineMillis) {
         BallotRule ballot = new BallotRule.Open(Optional.of(new BlockTime(deadlineMillis)));
-        return new OpenDecision(topic, new DecisionRules(electorate, quorum, Weighting.EQUAL, ballot));
+        return new OpenDecision(own(topic), new DecisionRules(electorate, quorum, Weighting.EQUAL, ballot));
     }
 
     private Transaction transaction(int number, int each, IntFunction<Operation> operation) {
+        Operation[] operations = IntStream.range(number * each, (number + 1) * each)
+                .mapToObj(operation)
+                .toArray(Operation[]::new);
         return state.transaction(
-                SENDER,
-                IntStream.range(number * each, (number + 1) * each)
-                        .mapToObj(operation)
-                        .toArray(Operation[]::new));
+                operations[0] instanceof CastVote vote ? LedgerState.key(vote.instanceId()) : SENDER, operations);
     }
 
     private void prepare(int count, int each, IntFunction<Operation> operation) {

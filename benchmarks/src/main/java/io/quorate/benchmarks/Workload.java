@@ -1,5 +1,7 @@
 package io.quorate.benchmarks;
 
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Sha256;
@@ -27,18 +29,27 @@ import java.util.stream.IntStream;
 
 /** The kinds of operations to measure. Each prepares a state in which every operation of its block succeeds. */
 public enum Workload {
-    /** Registers new instances. */
+    /** Registers new instances. The ledger checks the proof of possession of each. */
     REGISTER_INSTANCE {
         @Override
+        String sender(int number) {
+            return LedgerState.CLIENT;
+        }
+
+        @Override
         Operation operation(LedgerState state, int number) {
-            return new QuorumOperation.RegisterInstance("new-" + number);
+            return KeyPossession.registerInstance(
+                    own("new-" + number),
+                    LedgerState.signer("new " + number),
+                    LedgerState.key(sender(number)),
+                    List.of());
         }
     },
     /** Opens decisions of three instances each, by majority. */
     OPEN_DECISION {
         @Override
         Operation operation(LedgerState state, int number) {
-            return new QuorumOperation.OpenDecision("new-" + number, DecisionRules.ofFirst(3));
+            return new QuorumOperation.OpenDecision(own("new-" + number), DecisionRules.ofFirst(3));
         }
     },
     /** Casts open votes, one for each instance, {@value #VOTES} on each decision. */
@@ -46,7 +57,7 @@ public enum Workload {
         @Override
         Operation operation(LedgerState state, int number) {
             return new QuorumOperation.CastVote(
-                    instance(number), "decision-" + number / VOTES, "value-" + number % 3, Optional.of(INSTANCES));
+                    instance(number), own("decision-" + number / VOTES), "value-" + number % 3, Optional.of(INSTANCES));
         }
     },
     /** Casts votes that are weighted by grants of genesis, on decisions whose electorate lists a thousand instances. */
@@ -77,13 +88,15 @@ public enum Workload {
                     Weighting.STAKE,
                     BallotRule.withoutDeadline());
             state.run(transactions(
-                    state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision("decision-" + number, rules)));
+                    state,
+                    BLOCK / VOTES,
+                    number -> new QuorumOperation.OpenDecision(own("decision-" + number), rules)));
         }
 
         @Override
         Operation operation(LedgerState state, int number) {
             return new QuorumOperation.CastVote(
-                    instance(number), "decision-" + number / VOTES, "value-" + number % 3, Optional.empty());
+                    instance(number), own("decision-" + number / VOTES), "value-" + number % 3, Optional.empty());
         }
     },
     /** Commits secret ballots. */
@@ -110,28 +123,28 @@ public enum Workload {
         @Override
         Operation operation(LedgerState state, int number) {
             return new QuorumOperation.RevealBallot(
-                    instance(number), "decision-" + number / VOTES, "value-" + number % 3, nonce(number));
+                    instance(number), own("decision-" + number / VOTES), "value-" + number % 3, nonce(number));
         }
     },
     /** Puts values of 32 bytes under new keys. */
     PUT_NEW_VALUE {
         @Override
         Operation operation(LedgerState state, int number) {
-            return put("new-" + number);
+            return put(own("new-" + number));
         }
     },
     /** Overwrites values of 32 bytes. */
     PUT_VALUE {
         @Override
         Operation operation(LedgerState state, int number) {
-            return put("key-" + number);
+            return put(own("key-" + number));
         }
     },
     /** Deletes values. */
     DELETE_VALUE {
         @Override
         Operation operation(LedgerState state, int number) {
-            return new KvOperation.DeleteValue("key-" + number, Optional.empty());
+            return new KvOperation.DeleteValue(own("key-" + number), Optional.empty());
         }
     },
     /** Prunes decisions that {@value #VOTES} votes each have closed, after the retention time. */
@@ -168,7 +181,7 @@ public enum Workload {
             return PRUNE_DECISION.block(state).subList(0, BLOCK / VOTES);
         }
     },
-    /** Accounts with stake ask to join the validator set. */
+    /** Members with stake ask to join the validator set. */
     JOIN {
         @Override
         String sender(int number) {
@@ -310,9 +323,15 @@ public enum Workload {
 
     /** Prepares a state with a thousand instances, ten thousand values and whatever else this workload needs. */
     LedgerState state() {
+        return state(VALUES);
+    }
+
+    /** The same with so many values, at least {@value #BLOCK}. */
+    LedgerState state(int values) {
         LedgerState state = genesis();
-        state.run(transactions(state, INSTANCES, number -> new QuorumOperation.RegisterInstance(instance(number))));
-        state.run(transactions(state, VALUES, number -> put("key-" + number)));
+        state.register(
+                IntStream.range(0, INSTANCES).mapToObj(Workload::instance).toList());
+        state.run(transactions(state, values, number -> put(own("key-" + number))));
         prepare(state);
         return state;
     }
@@ -325,7 +344,8 @@ public enum Workload {
 
     private static List<Transaction> transactions(LedgerState state, int count, IntFunction<Operation> operation) {
         return IntStream.range(0, count)
-                .mapToObj(number -> state.transaction(LedgerState.key(instance(number)), operation.apply(number)))
+                .mapToObj(number ->
+                        state.transaction(LedgerState.key(instance(number % INSTANCES)), operation.apply(number)))
                 .toList();
     }
 
@@ -353,7 +373,7 @@ public enum Workload {
     }
 
     private static String closed(int number) {
-        return "closed-" + number;
+        return own("closed-" + number);
     }
 
     private static void openSecret(LedgerState state) {
@@ -363,11 +383,11 @@ public enum Workload {
                 Weighting.EQUAL,
                 new BallotRule.Secret(COMMIT_DEADLINE, COMMIT_DEADLINE.plus(Duration.ofHours(1))));
         state.run(transactions(
-                state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision("decision-" + number, rules)));
+                state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision(own("decision-" + number), rules)));
     }
 
     private static Operation commit(LedgerState state, int number) {
-        String decision = "decision-" + number / VOTES;
+        String decision = own("decision-" + number / VOTES);
         return new QuorumOperation.CommitBallot(
                 instance(number),
                 decision,
@@ -384,6 +404,11 @@ public enum Workload {
     }
 
     private static String instance(int number) {
-        return "instance-" + number;
+        return own("instance-" + number);
+    }
+
+    /** A name of the member that owns all instances, topics and values. It has no stake, so grants give its instances weight. */
+    private static String own(String name) {
+        return Names.of(LedgerState.CLIENT, name);
     }
 }

@@ -24,7 +24,7 @@ class WorkloadTest {
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = "DROP_PRUNED_VOTE")
     void everyOperationOfABlockSucceeds(Workload kind) {
-        LedgerState state = kind.state();
+        LedgerState state = kind.state(Workload.BLOCK);
         List<Transaction> block = kind.block(state);
 
         Execution execution = state.execute(block);
@@ -37,7 +37,7 @@ class WorkloadTest {
 
     @Test
     void pruningDropsAWholeBlockOfVotes() {
-        LedgerState state = Workload.DROP_PRUNED_VOTE.state();
+        LedgerState state = Workload.DROP_PRUNED_VOTE.state(Workload.BLOCK);
         Execution execution = state.execute(Workload.DROP_PRUNED_VOTE.block(state));
 
         assertThat(execution.changes().entries().entrySet().stream()

@@ -36,7 +36,6 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
@@ -375,8 +374,7 @@ public final class Chain implements Application {
     }
 
     private Optional<Rejection> denial(Sender sender, Transaction transaction) {
-        return SenderRights.denial(rules.genesis().access(), sender, transaction)
-                .map(Chain::rejection);
+        return SenderRights.denial(sender, transaction).map(Chain::rejection);
     }
 
     /** The members' balances on a state, under the budget of the block that follows it. */
@@ -443,11 +441,7 @@ public final class Chain implements Application {
 
     @Override
     public Optional<Share> share(ReadableState state, Transaction transaction) {
-        Sender sender = new Members(state).sender(transaction.sender());
-        if (rules.genesis().access() == Access.OPEN && sender instanceof Sender.Guest) {
-            return Optional.of(new Share(sender.address().toHex(), false));
-        }
-        return SenderRights.share(sender, transaction);
+        return SenderRights.share(new Members(state).sender(transaction.sender()), transaction);
     }
 
     @Override

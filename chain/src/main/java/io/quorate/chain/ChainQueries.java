@@ -29,7 +29,7 @@ public record ChainQueries(ReadableState state) {
     /** Maximum number of entries in a page. */
     public static final int MAX_PAGE = 100;
 
-    /** The account whose stake a key stands for: that of its member, even if the key is revoked, or a guest's own. */
+    /** The account of a key's member, even if the key is revoked. For a key of no member, its own address. */
     public PublicKey accountOf(PublicKey key) {
         Sender sender = new Members(state).sender(key);
         if (sender instanceof Sender.Revoked revoked) {

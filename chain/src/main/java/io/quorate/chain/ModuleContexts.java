@@ -6,7 +6,6 @@ import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Identifiers;
-import io.quorate.chain.module.Names;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.WriteContext;
 import io.quorate.chain.proto.MembersProto.Role;
@@ -16,7 +15,6 @@ import io.quorate.chain.store.TableStore;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
@@ -71,11 +69,6 @@ final class ModuleContexts {
         @Override
         public boolean isDevelopment() {
             return host.rules().genesis().development();
-        }
-
-        @Override
-        public Access access() {
-            return host.rules().genesis().access();
         }
 
         @Override
@@ -153,22 +146,22 @@ final class ModuleContexts {
 
     static final class OfCall extends OfBlock implements CallContext {
         private final Transaction transaction;
-        private final Sender sender;
+        private final Sender.Active sender;
 
         OfCall(
                 ModuleHost<?, ?, ?, ?> host,
                 ExecutionScope scope,
                 BlockContext block,
                 Transaction transaction,
-                Sender sender) {
+                Sender.Active sender) {
             super(host, scope, block);
             this.transaction = transaction;
             this.sender = sender;
         }
 
         @Override
-        public Optional<String> member() {
-            return sender.active().map(key -> key.member().getName());
+        public String member() {
+            return sender.member().getName();
         }
 
         @Override
@@ -178,14 +171,12 @@ final class ModuleContexts {
 
         @Override
         public Optional<String> instance() {
-            return sender.active().map(key -> key.key().getInstance()).filter(name -> !name.isEmpty());
+            return Optional.of(sender.key().getInstance()).filter(name -> !name.isEmpty());
         }
 
         @Override
         public boolean mayWrite(String name) {
-            return sender.owns(name)
-                    || (access() == Access.OPEN
-                            && Names.member(name).flatMap(this::memberAccount).isEmpty());
+            return sender.owns(name);
         }
 
         @Override

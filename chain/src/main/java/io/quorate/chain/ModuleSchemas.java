@@ -80,7 +80,7 @@ public final class ModuleSchemas {
             return "this version cannot decode the details of the failure";
         }
         return Stream.concat(
-                        Stream.of(ChainFailures.all()),
+                        ChainFailures.all().stream(),
                         find(failed.module()).stream().flatMap(schema -> schema.failures().stream()))
                 .filter(reason -> reason.matches(failure))
                 .findFirst()

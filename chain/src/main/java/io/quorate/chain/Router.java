@@ -18,7 +18,6 @@ import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.StakingRules;
 import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Transaction;
 import java.util.LinkedHashMap;
@@ -44,7 +43,7 @@ final class Router implements ModuleChecks {
     /** A call that was decoded and checked. */
     interface Call {
         /** Returns the encoded {@link Result}. */
-        byte[] execute(ExecutionScope scope, BlockContext block, Transaction transaction, Sender sender);
+        byte[] execute(ExecutionScope scope, BlockContext block, Transaction transaction, Sender.Active sender);
     }
 
     Router(ChainRules rules, List<ModuleSpec> specs, ModuleSource source, ModuleErrors errors) {
@@ -67,13 +66,9 @@ final class Router implements ModuleChecks {
     }
 
     private static void requireUnreserved(ModuleSpec spec, String code) {
-        if (Stream.of(ChainFailures.all()).anyMatch(reserved -> reserved.code().equals(code))) {
+        if (ChainFailures.all().stream().anyMatch(reserved -> reserved.code().equals(code))) {
             throw new IllegalArgumentException("module " + spec.name() + " declares the reserved failure code " + code);
         }
-    }
-
-    Access access() {
-        return rules.genesis().access();
     }
 
     ModuleSchemas schemas() {
@@ -175,7 +170,8 @@ final class Router implements ModuleChecks {
                 rule.apply(context(scope, block, transaction, sender)).encode();
     }
 
-    private StakingContext context(ExecutionScope scope, BlockContext block, Transaction transaction, Sender sender) {
+    private StakingContext context(
+            ExecutionScope scope, BlockContext block, Transaction transaction, Sender.Active sender) {
         return new StakingContext(scope.state(), rules, block, transaction, sender, scope.events());
     }
 }

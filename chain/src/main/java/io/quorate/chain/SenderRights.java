@@ -11,7 +11,6 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.protocol.port.Application;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Transaction;
 import java.util.Optional;
 
@@ -20,7 +19,7 @@ final class SenderRights {
     private SenderRights() {}
 
     /** Why the sender may not send the transaction; empty if it may. */
-    static Optional<RejectedException> denial(Access access, Sender sender, Transaction transaction) {
+    static Optional<RejectedException> denial(Sender sender, Transaction transaction) {
         if (sender instanceof Sender.Revoked revoked) {
             FailureReason reason =
                     revoked.member().getExpelled() ? ChainFailures.MEMBER_EXPELLED : ChainFailures.KEY_REVOKED;
@@ -32,9 +31,7 @@ final class SenderRights {
                     : Optional.of(ChainFailures.NOT_PERMITTED.reject(
                             Members.label(active.key().getRoles(0))));
         }
-        return access == Access.OPEN
-                ? Optional.empty()
-                : Optional.of(ChainFailures.UNKNOWN_SENDER.reject(sender.address()));
+        return Optional.of(ChainFailures.UNKNOWN_SENDER.reject(sender.address()));
     }
 
     private static boolean mayCall(Sender sender, Transaction transaction) {

@@ -58,7 +58,7 @@ final class StorageCosts {
             return Optional.of(Payer.general(revoked.member().getName()));
         }
         if (!(sender instanceof Sender.Active active)) {
-            // A guest's key costs nothing, so a balance would not limit it. Only development chains have guests.
+            // A key of no member has no balance. Its transaction is in no valid block.
             return Optional.empty();
         }
         Payer general = Payer.general(active.member().getName());

@@ -39,10 +39,10 @@ final class TransactionExecutor {
             try {
                 scope.meter().charge(Price.TRANSACTION);
                 // The block is valid by its parent's state, but an earlier transaction may have revoked the key.
-                SenderRights.denial(router.access(), sender, transaction).ifPresent(denial -> {
+                SenderRights.denial(sender, transaction).ifPresent(denial -> {
                     throw denial;
                 });
-                return apply(decode(), block, sender);
+                return apply(decode(), block, sender.active().orElseThrow());
             } catch (RejectedException e) {
                 scope.meter().charge(Price.BYTE_WRITTEN, e.failure().encodeDetails().length);
                 return failed(e.failure());
@@ -68,7 +68,7 @@ final class TransactionExecutor {
         return calls;
     }
 
-    private TransactionResult apply(List<Router.Call> calls, BlockContext block, Sender sender) {
+    private TransactionResult apply(List<Router.Call> calls, BlockContext block, Sender.Active sender) {
         List<byte[]> results = new ArrayList<>(calls.size());
         int bytes = 0;
         for (current = 0; current < calls.size(); current++) {

@@ -32,7 +32,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -66,15 +65,6 @@ class MemberKeysTest {
         assertThat(chain.send("b operator", write("b/x"))).isEqualTo(OK);
         assertThat(List.of("a/x", "x", "bb/x", "nobody/x"))
                 .allMatch(name -> chain.send("b operator", write(name)).equals("FORBIDDEN"));
-    }
-
-    @Test
-    void aGuestOfAnOpenChainWritesOutsideAllNamespaces() {
-        MemberChain open = new MemberChain(Access.OPEN, "a");
-
-        assertThat(open.send("fresh", write("x"), write("nobody/x"))).isEqualTo(OK);
-        assertThat(open.send("fresh", write("a/x"))).isEqualTo("FORBIDDEN");
-        assertThat(open.send("fresh", open.register("a/ci", "ci"))).isEqualTo("NOT_AN_OPERATOR");
     }
 
     @Test

@@ -15,14 +15,13 @@ import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.Status;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.MemberStake;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -179,12 +178,12 @@ class ProposalsTest {
 
     @Test
     void aJailedApproverDoesNotCountUnlessItIsTheLastValidator() {
-        chain.send("a node", chain.accusation("d", chain.epoch, chain.set, 1_001));
+        chain.send("a node", chain.accusation("d", chain.epoch));
         assertThat(chain.approve(chain.propose(expel("c")), "d").getApprovedPower())
                 .isZero();
 
-        MemberChain alone = new MemberChain(Access.MEMBERS, "a");
-        alone.send("a node", alone.accusation("a", alone.epoch, alone.set, 1_001));
+        MemberChain alone = MemberChain.of(10);
+        alone.send("a node", alone.accusation("a", alone.epoch));
         alone.endEpoch();
         assertThat(alone.approve(alone.propose(admit(MemberChain.file("b"), 5)), "a")
                         .getStatus())
@@ -193,7 +192,6 @@ class ProposalsTest {
 
     @Test
     void anExpelledMemberLosesItsKeysAtOnceItsSeatWithTheEpochAndStaysSlashable() {
-        ValidatorSet before = chain.set;
         chain.send("d operator", write("d/x"));
         chain.decide(expel("d"));
 
@@ -202,8 +200,7 @@ class ProposalsTest {
         chain.endEpoch();
         assertThat(chain.validators()).containsExactly("a:10", "b:10", "c:10");
         assertThat(chain.note("d/x")).isNotEmpty();
-        assertThat(chain.send("a node", chain.accusation("d", new Epoch(1), before, 1_001)))
-                .isEqualTo(OK);
+        assertThat(chain.send("a node", chain.accusation("d", new Epoch(1)))).isEqualTo(OK);
         assertThat(MemberStake.account(
                         chain.state(), new Members(chain.state()).find("d").orElseThrow()))
                 .as("a later penalty does not turn an expelled validator into a tombstoned one")
@@ -299,18 +296,16 @@ class ProposalsTest {
 
     @Test
     void evidenceIsJudgedByTheParametersOfItsOwnEpoch() {
-        ValidatorSet first = chain.set;
         chain.decide(action -> action.getSetParametersBuilder()
                 .getParametersBuilder()
                 .setMaxBlockTransactions(10)
                 .setInvalidProposalPenalty(10_000));
         chain.endEpoch();
 
-        assertThat(chain.send("a node", chain.accusation("b", new Epoch(1), first, 11)))
+        assertThat(chain.send("a node", new SubmitEvidence(chain.invalidProposal("b", new Epoch(1), 7, 11))))
                 .isEqualTo("INVALID_EVIDENCE");
-        assertThat(chain.send("a node", chain.accusation("c", new Epoch(1), first, 1_001)))
-                .isEqualTo(OK);
-        assertThat(chain.send("a node", chain.accusation("d", new Epoch(2), chain.set, 11)))
+        assertThat(chain.send("a node", chain.accusation("c", new Epoch(1)))).isEqualTo(OK);
+        assertThat(chain.send("a node", new SubmitEvidence(chain.invalidProposal("d", new Epoch(2), 7, 11))))
                 .isEqualTo(OK);
 
         assertThat(Stream.of("b", "c", "d"))

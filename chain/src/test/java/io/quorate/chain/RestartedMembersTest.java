@@ -12,7 +12,13 @@ import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.GovernanceProto.Status;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.window.Absence;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /** chain-restart.md, What a restart keeps. */
 class RestartedMembersTest {
+    private static final ChainId NEW_ID = new ChainId(Sha256.hash(new byte[] {9}));
+
     private static final VotingPower STAKE = new VotingPower(10);
 
     private final MemberChain chain = new MemberChain();
@@ -117,5 +125,27 @@ class RestartedMembersTest {
         assertThat(chain.decide(action -> action.getExpelBuilder().setMember("d")))
                 .isEqualTo(OK);
         assertThatThrownBy(() -> chain.restart(kept("d"))).hasMessageContaining("was expelled");
+    }
+
+    @Test
+    void aTransactionOfTheOldChainIsNotProvenAbsent() {
+        Transaction old = chain.transaction("a operator", MemberChain.write("a/note"));
+        chain.block(old);
+        chain.restart(NEW_ID, chain.genesis.members(), 7);
+        chain.block(old.expiry().plus(Duration.ofMinutes(2)), List.of());
+
+        assertThat(chain.staking().absence(old.id(), old.expiry())).isEqualTo(new Absence.Executed());
+    }
+
+    @Test
+    void oldEvidencePunishesNobodyAndOldStakeAdmitsNobody() {
+        chain.admitting(10, "x");
+        Evidence evidence = chain.equivocation("a", chain.epoch, 3);
+        chain.restart(NEW_ID, chain.genesis.members().subList(0, 2), 7);
+
+        assertThat(chain.fail("b", new SubmitEvidence(evidence))).isEqualTo("INVALID_EVIDENCE");
+        assertThat(chain.fail("d", MemberChain.join("d"))).isEqualTo("NOT_A_VALIDATOR");
+        assertThat(chain.fail("x", MemberChain.join("x"))).isEqualTo("NOT_A_VALIDATOR");
+        assertThat(chain.endEpoch().total()).isEqualTo(new VotingPower(20));
     }
 }

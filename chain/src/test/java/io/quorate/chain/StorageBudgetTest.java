@@ -13,6 +13,7 @@ import io.quorate.chain.members.Payer;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -175,7 +176,7 @@ class StorageBudgetTest {
     void evidenceThatSucceedsIsFreeAtAnyBalance() {
         useUp("d operator");
         long before = balance(GENERAL);
-        Operation evidence = chain.accusation("b", chain.epoch, chain.set, 1_001);
+        Operation evidence = chain.accusation("b", chain.epoch);
 
         assertThat(admission(chain.transaction("d node", evidence))).isEmpty();
         assertThat(chain.send("d node", evidence)).isEqualTo(OK);
@@ -186,7 +187,7 @@ class StorageBudgetTest {
     void whatFailsInTheLaneIsPaidFromTheGeneralBalance() {
         List<Operation> failing = List.of(
                 InstanceKeyRules.revoke("d/nobody"),
-                chain.accusation("b", chain.epoch, chain.set, 1),
+                new SubmitEvidence(chain.invalidProposal("b", chain.epoch, 7, 1)),
                 Governance.declareReady(Hash.ZERO),
                 signed(chain.request("d", StorageBudgetTest::setAddresses), "d operator"),
                 signed(chain.request("a", StorageBudgetTest::setAddresses), "d owner"));

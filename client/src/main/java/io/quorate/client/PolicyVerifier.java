@@ -1,13 +1,11 @@
 package io.quorate.client;
 
 import io.quorate.api.text.Quoted;
-import io.quorate.chain.module.Names;
 import io.quorate.client.Approval.Demand;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.decisions.Rules;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import java.util.Locale;
@@ -24,16 +22,13 @@ public final class PolicyVerifier {
     /**
      * Creates the verifier of a policy.
      *
-     * @throws IllegalArgumentException if the policy is for another chain, or has a name that no instance there can have
+     * @throws IllegalArgumentException if the policy is for another chain
      */
     public PolicyVerifier(Genesis genesis, Policy policy) {
         if (!policy.chain().equals(genesis.chain())) {
             throw new IllegalArgumentException(
                     "the policy is for chain " + policy.chain().hash().toHex() + ", but the genesis is of chain "
                             + genesis.chain().hash().toHex());
-        }
-        if (genesis.access() == Access.MEMBERS) {
-            policy.electorate().instances().forEach(name -> Names.requireFull("an elector", name));
         }
         this.receipts = new OfflineVerifier(genesis);
         this.policy = policy;

@@ -9,7 +9,6 @@ import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.modules.decisions.Decision;
-import io.quorate.modules.decisions.Instance;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
@@ -120,8 +119,6 @@ public final class Statement {
             return switch (entry.kind()) {
                 case LedgerEntries.DECISION -> name + " " + decision(Decision.fromBytes(value), time);
                 case LedgerEntries.KEY -> name + " " + stored(StoredValue.fromBytes(value));
-                case LedgerEntries.INSTANCE ->
-                    name + " is registered by key " + Instance.fromBytes(value).key();
                 default ->
                     name + " has the entry " + HexFormat.of().formatHex(value)
                             + " (the schemas of genesis do not describe it)";

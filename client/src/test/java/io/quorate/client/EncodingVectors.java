@@ -25,13 +25,11 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.Ledger;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.tree.StateTree;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
@@ -55,11 +53,11 @@ import java.util.stream.Stream;
 /** The vectors of encodings.md: transactions, trees, hashes and genesis files. */
 final class EncodingVectors {
     private final VectorFiles out;
-    private final VectorChain open;
+    private final VectorChain basic;
 
     EncodingVectors(VectorFiles out) {
         this.out = out;
-        this.open = VectorChain.open(out);
+        this.basic = VectorChain.basic(out);
     }
 
     void generate() {
@@ -73,17 +71,17 @@ final class EncodingVectors {
     }
 
     private void transactions() {
-        Operation put = VectorChain.put("colour", "blue");
-        Transaction plain = valid("kv: put colour = blue", open, put);
-        valid("no operations", open);
+        Operation put = VectorChain.put("alice/colour", "blue");
+        Transaction plain = valid("kv: put alice/colour = blue", basic, put);
+        valid("no operations", basic);
         valid(
-                "quorum: register ann, and vote yes on lunch with total_instances 1",
-                open,
-                new RegisterInstance("ann"),
-                new CastVote("ann", "lunch", "yes", Optional.of(1)));
-        Operation own = VectorChain.put("alice/colour", "blue");
-        Transaction foreign = valid("signed with ML-DSA", VectorChain.ofMembers(out, "ml-dsa", "ml-dsa-65"), own);
-        valid("signed with the hybrid", VectorChain.ofMembers(out, "hybrid", "ed25519+ml-dsa-65"), own);
+                "members and quorum: register alice/ann, and vote yes on alice/lunch with total_instances 1",
+                basic,
+                basic.ledger.registration("alice/ann", VectorChain.signer("ann")),
+                new CastVote("alice/ann", "alice/lunch", "yes", Optional.of(1)));
+
+        Transaction foreign = valid("signed with ML-DSA", VectorChain.ofScheme(out, "ml-dsa", "ml-dsa-65"), put);
+        valid("signed with the hybrid", VectorChain.ofScheme(out, "hybrid", "ed25519+ml-dsa-65"), put);
 
         TransactionWire.TransactionBody body = body(plain);
         String tag = "quorate.transaction.v1";
@@ -100,7 +98,7 @@ final class EncodingVectors {
         invalid(
                 "a scheme that the chain lacks",
                 "signature",
-                open.transaction(VectorChain.scheme("ml-dsa-65").signer(new byte[32]), put)
+                basic.transaction(VectorChain.scheme("ml-dsa-65").signer(new byte[32]), put)
                         .bytes());
         invalid(
                 "a short salt",
@@ -165,7 +163,7 @@ final class EncodingVectors {
 
     private void invalid(String name, String check, byte[] transaction) {
         out.add("transactions", name)
-                .put("genesis", open.name)
+                .put("genesis", basic.name)
                 .put("valid", false)
                 .put("check", check)
                 .put("transaction", VectorFiles.hex(transaction));
@@ -212,11 +210,11 @@ final class EncodingVectors {
     }
 
     private void hashes() {
-        open.send("ann", VectorChain.put("colour", "blue"));
-        BlockHeader header = open.ledger.top().header();
+        basic.send(ALICE.operator().signer(), VectorChain.put("alice/colour", "blue"));
+        BlockHeader header = basic.ledger.top().header();
         Subject subject =
-                open.finalized(header, open.ledger.set()).certificate().subject();
-        out.add("headers", "block 1 of the chain open")
+                basic.finalized(header, basic.ledger.set()).certificate().subject();
+        out.add("headers", "block 1 of the chain basic")
                 .put("header", VectorFiles.hex(header.toBytes()))
                 .put("id", header.id().toString())
                 .put("view", subject.view().number())
@@ -224,19 +222,19 @@ final class EncodingVectors {
                 .put("finalizeMessage", VectorFiles.hex(SigningBytes.of(header.chain(), subject)));
         byte[] nonce = VectorChain.seed("nonce", SignatureSchemes.ed25519());
         out.add("commitments", "a secret vote")
-                .put("genesis", open.name)
-                .put("topic", "caf\u00e9")
-                .put("instance", "ann")
+                .put("genesis", basic.name)
+                .put("topic", "alice/caf\u00e9")
+                .put("instance", "alice/ann")
                 .put("value", "yes")
                 .put("nonce", VectorFiles.hex(nonce))
                 .put(
                         "commitment",
-                        Commitment.of(header.chain(), "caf\u00e9", "ann", "yes", Bytes.of(nonce))
+                        Commitment.of(header.chain(), "alice/caf\u00e9", "alice/ann", "yes", Bytes.of(nonce))
                                 .toHex());
     }
 
     private void genesisFiles() {
-        Genesis genesis = open.ledger.genesis;
+        Genesis genesis = basic.ledger.genesis;
         ObjectNode terse =
                 GenesisFormat.tree(genesis).remove(List.of("name", "staking", "modules", "maxBlockOperations"));
         terse.put("name", "defaults").put("time", "2025-01-01T02:00:00.5+02:00").put("epochDuration", "2h");
@@ -273,35 +271,33 @@ final class EncodingVectors {
                         .map(role -> Map.entry(role, VectorChain.signer(role.name())))
                         .toList(),
                 List.of("/dns4/node.acme.example/tcp/30333"));
-        BlockHeader last = open.ledger.top().header();
+        BlockHeader last = basic.ledger.top().header();
         out.genesis(
                 "restarted",
-                GenesisFormat.tree(genesis.withAccess(Access.MEMBERS)
-                        .restarted(
-                                genesis.chain(),
-                                last.time(),
-                                List.of(
-                                        MemberFiles.founder(founder, new VotingPower(1)),
-                                        genesis.members().get(0),
-                                        genesis.members().get(1)),
-                                genesis.parameters(),
-                                new Genesis.Restart(genesis.chain(), last.height(), last.id(), last.stateRoot()))));
-        open.refused(
+                GenesisFormat.tree(genesis.restarted(
+                        genesis.chain(),
+                        last.time(),
+                        List.of(
+                                MemberFiles.founder(founder, new VotingPower(1)),
+                                genesis.members().get(0),
+                                genesis.members().get(1)),
+                        genesis.parameters(),
+                        new Genesis.Restart(genesis.chain(), last.height(), last.id(), last.stateRoot()))));
+        basic.refused(
                         "a receipt from before a restart, with the new genesis",
                         Check.CHAIN,
-                        open.ledger.receipt("key", "colour"))
+                        basic.ledger.receipt("key", "alice/colour"))
                 .put("genesis", "restarted");
 
         out.genesis(
                 "budget",
                 GenesisFormat.tree(genesis.withStorageBudget(new StorageBudget(5_000_000_000L, Duration.ofHours(1)))));
-        ObjectNode production = GenesisFormat.tree(genesis.withAccess(Access.MEMBERS)
-                .restarted(
-                        genesis.chain(),
-                        last.time(),
-                        List.of(MemberFiles.founder(founder, new VotingPower(1))),
-                        genesis.parameters(),
-                        new Genesis.Restart(genesis.chain(), last.height(), last.id(), last.stateRoot())));
+        ObjectNode production = GenesisFormat.tree(genesis.restarted(
+                genesis.chain(),
+                last.time(),
+                List.of(MemberFiles.founder(founder, new VotingPower(1))),
+                genesis.parameters(),
+                new Genesis.Restart(genesis.chain(), last.height(), last.id(), last.stateRoot())));
         production.put("development", false).remove("restart");
         out.genesis("production", production);
     }

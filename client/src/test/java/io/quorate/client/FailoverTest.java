@@ -45,7 +45,7 @@ class FailoverTest {
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final Transaction transaction = new LedgerChain()
-            .transaction(DevelopmentKeys.ALICE.operator().signer(), new QuorumOperation.RegisterInstance("a"));
+            .transaction(DevelopmentKeys.ALICE.operator().signer(), new QuorumOperation.PruneDecision("alice/a"));
 
     /** @param calls the parameters of all calls except probes */
     private record Scripted(String url, List<JsonNode> calls) {}

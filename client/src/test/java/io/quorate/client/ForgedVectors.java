@@ -38,9 +38,9 @@ final class ForgedVectors {
     private final ValidatorSet successors = set(DAVE, EVE, FERDIE);
 
     ForgedVectors(VectorFiles out) {
-        chain = VectorChain.open(out);
-        chain.send("ann", VectorChain.put("colour", "blue"));
-        honest = chain.ledger.receipt("key", "colour");
+        chain = VectorChain.basic(out);
+        chain.send(ALICE.operator().signer(), VectorChain.put("alice/colour", "blue"));
+        honest = chain.ledger.receipt("key", "alice/colour");
     }
 
     void generate() {

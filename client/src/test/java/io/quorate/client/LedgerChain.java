@@ -1,10 +1,21 @@
 package io.quorate.client;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.chain.proto.MembersProto;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.window.Absence;
@@ -38,7 +49,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -51,13 +61,14 @@ import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * A finalized chain with the real ledger but without a network. Tests add the blocks, and all validators of the set
- * sign each of them. The first validators are Alice, Bob and Charlie, or those that the test names. Dave, Eve and
- * Ferdie have stake and can join.
+ * sign each of them. The first validators are Alice, Bob and Charlie, or those that the test names. They have no member
+ * files, so the key {@link DevelopmentKeys#operator} of each is both its owner key and its operator key.
  */
 final class LedgerChain {
     private static final SignatureScheme SCHEME = SignatureSchemes.ed25519();
@@ -107,15 +118,6 @@ final class LedgerChain {
                                         keys.operator().publicKey(),
                                         stake))
                                 .toList())
-                .withStaking(new Staking(
-                        Staking.DEFAULT.equivocationPenalty(),
-                        Staking.DEFAULT.invalidProposalPenalty(),
-                        true,
-                        true,
-                        Stream.of(DevelopmentKeys.DAVE, DevelopmentKeys.EVE, DevelopmentKeys.FERDIE)
-                                .map(keys ->
-                                        new Staking.Allotment(keys.operator().publicKey(), stake))
-                                .toList()))
                 .withModules(Ledger.SPECS);
     }
 
@@ -144,10 +146,68 @@ final class LedgerChain {
         block(EPOCH, List.of());
     }
 
+    /** Lets the founders admit members with this stake each, in one block that is the same in every run. */
+    void admit(long stake, DevelopmentKeys... newcomers) {
+        BlockTime expiry = top().header().time().plus(Duration.ofMinutes(2));
+        OwnerAction.Builder approval = OwnerAction.newBuilder();
+        approval.getApproveBuilder()
+                .setSalt(ByteString.copyFrom(new byte[Proposals.SALT_BYTES]))
+                .setExpiry(expiry.millis());
+        for (DevelopmentKeys keys : newcomers) {
+            approval.getApproveBuilder()
+                    .addActionsBuilder()
+                    .getAdmitBuilder()
+                    .setStake(stake)
+                    .setFile(MemberFiles.create(
+                            keys.id(),
+                            List.of(
+                                    Map.entry(Role.OWNER, keys.owner().signer()),
+                                    Map.entry(Role.OPERATOR, keys.operator().signer()),
+                                    Map.entry(Role.CONSENSUS, signer(keys, votes))),
+                            List.of()));
+        }
+        List<Transaction> approvals = new ArrayList<>();
+        for (Genesis.Member founder : genesis.members()) {
+            Signer owner = DevelopmentKeys.byName(founder.name())
+                    .orElseThrow()
+                    .operator()
+                    .signer();
+            OwnerRequest request = OwnerRequests.of(
+                    genesis.chain(),
+                    founder.name(),
+                    member(founder.name()).getSequence() + 1,
+                    expiry,
+                    List.of(approval.build()));
+            Transaction.Draft draft = new Transaction.Draft(
+                    genesis.chain(),
+                    owner.publicKey(),
+                    new Transaction.Salt(0, 0),
+                    expiry,
+                    List.of(OwnerRequests.operation(OwnerRequests.sign(request, owner))
+                            .encode()));
+            approvals.add(draft.signed(owner.sign(draft.signingBytes())));
+        }
+        block(Duration.ofSeconds(1), approvals);
+    }
+
+    /** Registers an instance that may write all names of its member, whose operator key must send this. */
+    Operation registration(String instance, Signer key) {
+        return KeyPossession.registerInstance(
+                instance,
+                key,
+                Members.key(member(Names.member(instance).orElseThrow()).getOwner()),
+                List.of(""));
+    }
+
+    private MembersProto.Member member(String name) {
+        return new Members(store.state()).require(name);
+    }
+
+    /** The request of an {@linkplain #admit admitted} member to join the validator set. */
     Operation join(DevelopmentKeys keys) {
         Signer signer = signer(keys, votes);
-        byte[] statement = KeyProofs.join(genesis.chain(), keys.operator().publicKey(), signer.publicKey());
-        return new StakingOperation.Join(keys.id(), signer.publicKey(), signer.sign(statement));
+        byte[] statement = KeyProofs.join(genesis.chain(), keys.owner().publicKey(), signer.publicKey());
+        return new StakingOperation.Join(signer.publicKey(), signer.sign(statement));
     }
 
     ValidatorSet set() {

@@ -44,24 +44,28 @@ class OfflineVerifierTest {
         return Statement.of((Outcome.Proven) json, Ledger.SCHEMAS);
     }
 
-    private static Operation vote(String instance, String value) {
-        return new QuorumOperation.CastVote(instance, "upgrade-7", value, Optional.of(3));
+    /** Adds two blocks: a member registers an instance, and that votes yes on a shared topic. */
+    private void vote(DevelopmentKeys member) {
+        String instance = member.id() + "/voter";
+        Signer key = member.node().signer();
+        chain.block(chain.transaction(member.operator().signer(), chain.registration(instance, key)));
+        chain.block(chain.transaction(key, new QuorumOperation.CastVote(instance, "upgrade-7", "yes", Optional.of(3))));
     }
 
     private void decide() {
-        chain.block(chain.transaction(ALICE, new QuorumOperation.RegisterInstance("a"), vote("a", "yes")));
-        chain.block(chain.transaction(BOB, new QuorumOperation.RegisterInstance("b"), vote("b", "yes")));
+        vote(DevelopmentKeys.ALICE);
+        vote(DevelopmentKeys.BOB);
     }
 
     @Test
     void aDecisionIsProvenFromItsFirstVoteToItsResult() {
         assertThat(proven(receiptOfAnEmptyChain())).startsWith("there is no decision \"upgrade-7\", as of block 1 ");
-        chain.block(chain.transaction(ALICE, new QuorumOperation.RegisterInstance("a"), vote("a", "yes")));
+        vote(DevelopmentKeys.ALICE);
         assertThat(proven(chain.receipt("decision", "upgrade-7")))
-                .startsWith("decision \"upgrade-7\" is OPEN with 1 vote, as of block 2 ");
-        chain.block(chain.transaction(BOB, new QuorumOperation.RegisterInstance("b"), vote("b", "yes")));
+                .startsWith("decision \"upgrade-7\" is OPEN with 1 vote, as of block 3 ");
+        vote(DevelopmentKeys.BOB);
         assertThat(proven(chain.receipt("decision", "upgrade-7")))
-                .startsWith("decision \"upgrade-7\" is DECIDED: \"yes\" with 2 votes, as of block 3 (")
+                .startsWith("decision \"upgrade-7\" is DECIDED: \"yes\" with 2 votes, as of block 5 (")
                 .endsWith("finalized by voting power 300 of 300");
     }
 
@@ -74,33 +78,37 @@ class OfflineVerifierTest {
     void aKeyAndAnInstanceAreProven() {
         chain.block(chain.transaction(
                 ALICE,
-                new QuorumOperation.RegisterInstance("a"),
-                new KvOperation.PutValue("colour", Bytes.ofText("bl\u00fce"), Optional.empty())));
+                chain.registration("alice/a", DevelopmentKeys.EVE.operator().signer()),
+                new KvOperation.PutValue("alice/colour", Bytes.ofText("bl\u00fce"), Optional.empty())));
 
-        assertThat(proven(chain.receipt("key", "colour"))).startsWith("key \"colour\" has the value \"bl\u00fce\"");
-        assertThat(proven(chain.receipt("key", "colours"))).startsWith("there is no key \"colours\"");
-        assertThat(proven(chain.receipt("instance", "a")))
-                .startsWith("instance \"a\" is registered by key " + ALICE.publicKey());
-        assertThat(proven(chain.receipt("instance", "b"))).startsWith("there is no instance \"b\"");
+        assertThat(proven(chain.receipt("key", "alice/colour")))
+                .startsWith("key \"alice/colour\" has the value \"bl\u00fce\"");
+        assertThat(proven(chain.receipt("key", "alice/colours"))).startsWith("there is no key \"alice/colours\"");
+        assertThat(proven(chain.receipt("members/instances", "alice/a")))
+                .contains("alice/a")
+                .doesNotStartWith("there is no");
+        assertThat(proven(chain.receipt("members/instances", "alice/b"))).startsWith("there is no");
     }
 
     @Test
     void aTransactionIsProvenToHaveSucceededOrFailed() {
-        Transaction good = chain.transaction(ALICE, new QuorumOperation.RegisterInstance("a"));
-        Transaction bad = chain.transaction(BOB, new QuorumOperation.RegisterInstance("a"));
+        Operation put = new KvOperation.PutValue("alice/k", Bytes.ofText("v"), Optional.empty());
+        Transaction good = chain.transaction(ALICE, put);
+        Transaction bad = chain.transaction(BOB, put);
         List<TransactionResult> results = chain.block(good, bad);
 
         assertThat(results.get(1)).isInstanceOf(TransactionResult.Failed.class);
         assertThat(proven(chain.receipt(good.id())))
                 .startsWith("transaction " + good.id() + " was executed and succeeded");
         assertThat(proven(chain.receipt(bad.id())))
-                .startsWith("transaction " + bad.id() + " failed with INSTANCE_TAKEN (operation 0: ");
+                .startsWith("transaction " + bad.id() + " failed with NOT_OWNER (operation 0: ");
     }
 
     @Test
     void changesOfTheValidatorSetAreFollowedFromGenesis() {
         decide();
         List<DevelopmentKeys> joining = List.of(DevelopmentKeys.DAVE, DevelopmentKeys.EVE, DevelopmentKeys.FERDIE);
+        chain.admit(100, joining.toArray(DevelopmentKeys[]::new));
         List<DevelopmentKeys> leaving = List.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE);
         for (int i = 0; i < 3; i++) {
             chain.block(chain.transaction(joining.get(i).operator().signer(), chain.join(joining.get(i))));

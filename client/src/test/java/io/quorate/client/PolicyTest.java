@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.client.Approval.Demand;
 import io.quorate.crypto.hash.Hash;
@@ -27,17 +28,13 @@ import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Pin;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
-import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.nio.charset.StandardCharsets;
@@ -53,18 +50,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** verifying.md, Policies: a receipt is an approval only if the policy's electors decided by the policy's rules. */
 class PolicyTest {
-    private static final String TOPIC = "release-7";
-    private static final String THREE = "'electors': ['ann', 'ben', 'cleo'], 'quorum': 'majority'";
-    private static final String GROUPS = "'groups': [['ann', 'ben'], ['cleo']], 'quorum': 'groups'";
+    private static final String TOPIC = "alice/release-7";
+    private static final String THREE = "'electors': ['alice/ann', 'alice/ben', 'alice/cleo'], 'quorum': 'majority'";
+    private static final String GROUPS = "'groups': [['alice/ann', 'alice/ben'], ['alice/cleo']], 'quorum': 'groups'";
     private static final Bytes NONCE = Bytes.of(new byte[Commitment.NONCE_BYTES]);
 
     private final LedgerChain chain = new LedgerChain();
 
     @BeforeEach
     void registerTheElectors() {
-        for (String name : List.of("ann", "ben", "cleo")) {
-            send(name, new RegisterInstance(name));
-        }
+        register(List.of("ann", "ben", "cleo", "ci"));
+    }
+
+    /** Each instance is one of Alice's, and has the key of its short name. */
+    private void register(List<String> names) {
+        send(chain.transaction(
+                DevelopmentKeys.ALICE.operator().signer(),
+                names.stream()
+                        .map(name -> chain.registration(id(name), signer(name)))
+                        .toArray(Operation[]::new)));
+    }
+
+    private static String id(String name) {
+        return Names.complete(Optional.of("alice"), name);
     }
 
     private static Signer signer(String name) {
@@ -77,7 +85,7 @@ class PolicyTest {
     }
 
     private static String pin(String elector, String holder) {
-        return "{'elector': '" + elector + "', 'key': '" + key(holder) + "'}";
+        return "{'elector': '" + id(elector) + "', 'key': '" + key(holder) + "'}";
     }
 
     private void send(String sender, Operation... operations) {
@@ -98,7 +106,7 @@ class PolicyTest {
     }
 
     private static CastVote vote(String instance, String value) {
-        return new CastVote(instance, TOPIC, value, Optional.empty());
+        return new CastVote(id(instance), TOPIC, value, Optional.empty());
     }
 
     /** Casts votes such as {@code ann=approve ben=reject}, each with its elector's key. */
@@ -156,7 +164,9 @@ class PolicyTest {
         DecisionView decision = approved(THREE, receipt());
 
         assertThat(decision.opening().opener()).isEqualTo(signer("ci").publicKey());
-        assertThat(decision.electors()).extracting(Elector::instance).containsExactly("ann", "ben", "cleo");
+        assertThat(decision.electors())
+                .extracting(Elector::instance)
+                .containsExactly("alice/ann", "alice/ben", "alice/cleo");
         assertThat(decision.votes()).extracting(Ballot::value).containsExactly("approve", "reject", "approve");
         assertThat(decision.votes())
                 .extracting(vote -> vote.key().toHex())
@@ -164,31 +174,17 @@ class PolicyTest {
     }
 
     @Test
-    void aFreshKeyWithFourInstancesOfItsOwnApprovesNothing() {
-        List<String> own = List.of("a", "b", "c", "d");
-        send(
-                "fresh",
-                new RegisterInstance("a"),
-                new RegisterInstance("b"),
-                new RegisterInstance("c"),
-                new RegisterInstance("d"),
-                new OpenDecision(
-                        TOPIC,
-                        new DecisionRules(
-                                new Electorate.Listed(own),
-                                QuorumKind.MAJORITY,
-                                Weighting.EQUAL,
-                                BallotRule.withoutDeadline())),
-                vote("a", "approve"),
-                vote("b", "approve"),
-                vote("c", "approve"));
+    void aMajorityOfOtherInstancesApprovesNothing() {
+        register(List.of("x", "y", "z"));
+        open("'electors': ['alice/x', 'alice/y', 'alice/z'], 'quorum': 'majority'");
+        votes("x=approve y=approve");
 
         assertThat(unmet(THREE, receipt())).isEqualTo(Demand.ELECTORS);
     }
 
     @Test
     void anElectorCannotApproveAloneWithATotalOfOne() {
-        send("ann", new CastVote("ann", TOPIC, "approve", Optional.of(1)));
+        send("ann", new CastVote(id("ann"), TOPIC, "approve", Optional.of(1)));
 
         assertThat(unmet(THREE, receipt())).isEqualTo(Demand.ELECTORS);
     }
@@ -211,11 +207,11 @@ class PolicyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            'electors': ['ann', 'ben'], 'quorum': 'majority'                                | ELECTORS
-            'electors': ['ann', 'ben', 'cleo', 'dan'], 'quorum': 'majority'                 | ELECTORS
-            'groups': [['ann', 'ben', 'cleo']], 'quorum': 'groups', 'perGroup': 2           | ELECTORS
-            'electors': ['ann', 'ben', 'cleo'], 'quorum': 'supermajority'                   | RULE
-            'electors': ['ann', 'ben', 'cleo'], 'quorum': 'majority', 'weighting': 'stake'  | RULE
+            'electors': ['alice/ann', 'alice/ben'], 'quorum': 'majority' | ELECTORS
+            'electors': ['alice/ann', 'alice/ben', 'alice/cleo', 'alice/dan'], 'quorum': 'majority' | ELECTORS
+            'groups': [['alice/ann', 'alice/ben', 'alice/cleo']], 'quorum': 'groups', 'perGroup': 2 | ELECTORS
+            'electors': ['alice/ann', 'alice/ben', 'alice/cleo'], 'quorum': 'supermajority' | RULE
+            'electors': ['alice/ann', 'alice/ben', 'alice/cleo'], 'quorum': 'majority', 'weighting': 'stake' | RULE
             """)
     void electorsAndRulesMustBeExactlyThePolicys(String other, Demand demand) {
         open(THREE);
@@ -229,23 +225,27 @@ class PolicyTest {
         open(GROUPS + ", 'minGroups': 1");
         votes("ann=approve");
 
-        approved("'groups': [['cleo'], ['ben', 'ann']], 'quorum': 'groups', 'minGroups': 1", receipt());
+        approved(
+                "'groups': [['alice/cleo'], ['alice/ben', 'alice/ann']], 'quorum': 'groups', 'minGroups': 1",
+                receipt());
         assertThat(unmet(GROUPS, receipt())).isEqualTo(Demand.ELECTORS);
-        assertThat(unmet("'groups': [['ann'], ['ben', 'cleo']], 'quorum': 'groups', 'minGroups': 1", receipt()))
+        assertThat(unmet(
+                        "'groups': [['alice/ann'], ['alice/ben', 'alice/cleo']], 'quorum': 'groups', 'minGroups': 1",
+                        receipt()))
                 .isEqualTo(Demand.ELECTORS);
     }
 
     @Test
     void theCallerNamesTopicAndValue() {
         assertThat(unmet(THREE, receipt())).as("no such decision").isEqualTo(Demand.TOPIC);
-        send("ci", new OpenDecision("lunch", policy(THREE).rules(BallotRule.withoutDeadline())));
+        send("ci", new OpenDecision("alice/lunch", policy(THREE).rules(BallotRule.withoutDeadline())));
         for (String name : List.of("ann", "ben")) {
-            send(name, new CastVote(name, "lunch", "approve", Optional.empty()));
+            send(name, new CastVote(id(name), "alice/lunch", "approve", Optional.empty()));
         }
         open(THREE);
         votes("ann=reject ben=reject");
 
-        assertThat(unmet(THREE, chain.receipt("decision", "lunch"))).isEqualTo(Demand.TOPIC);
+        assertThat(unmet(THREE, chain.receipt("decision", "alice/lunch"))).isEqualTo(Demand.TOPIC);
         assertThat(unmet(THREE, chain.receipt("quorum/decisions", TOPIC)))
                 .as("the record without its votes")
                 .isEqualTo(Demand.TOPIC);
@@ -275,7 +275,7 @@ class PolicyTest {
     @Test
     void aMemberThatGivesItsElectorANewKeyPassesOnlyAPolicyWithoutKeys() {
         Signer alice = DevelopmentKeys.ALICE.operator().signer();
-        String topic = "alice/release-7";
+        String topic = "alice/release-8";
         String open = "'electors': ['alice/ann'], 'quorum': 'majority'";
         String pinned = open + ", 'keys': [" + pin("alice/ann", "real") + "]";
         for (String holder : List.of("real", "impostor")) {
@@ -291,22 +291,11 @@ class PolicyTest {
         PolicyVerifier trusting = new PolicyVerifier(chain.genesis, policy(open));
 
         assertThat(trusting.verify(receipt, topic, "approve")).isInstanceOf(Approval.Approved.class);
-        assertThat(unmet(open, receipt))
-                .as("a topic of the same name outside the namespace")
-                .isEqualTo(Demand.TOPIC);
+        assertThat(unmet(open, receipt)).as("another topic").isEqualTo(Demand.TOPIC);
         assertThat(new PolicyVerifier(chain.genesis, policy(pinned)).verify(receipt, topic, "approve"))
                 .isInstanceOfSatisfying(
                         Approval.NotMet.class,
                         unmet -> assertThat(unmet.reason()).contains(key("impostor")));
-    }
-
-    @Test
-    void onAChainWithMembersAPolicyHasFullNames() {
-        Genesis members = chain.genesis.withStaking(Staking.DEFAULT).withAccess(Access.MEMBERS);
-
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> new PolicyVerifier(members, policy(THREE)))
-                .withMessageContaining("an elector");
     }
 
     @Test
@@ -348,18 +337,19 @@ class PolicyTest {
         for (String name : List.of("ann", "ben", "cleo")) {
             send(
                     name,
-                    new CommitBallot(name, TOPIC, Commitment.of(chain.genesis.chain(), TOPIC, name, "approve", NONCE)));
+                    new CommitBallot(
+                            id(name), TOPIC, Commitment.of(chain.genesis.chain(), TOPIC, id(name), "approve", NONCE)));
         }
         chain.endEpoch();
         for (String name : List.of("ben", "ann")) {
-            send(name, new RevealBallot(name, TOPIC, "approve", NONCE));
+            send(name, new RevealBallot(id(name), TOPIC, "approve", NONCE));
         }
         assertThat(unmet(THREE, receipt())).isEqualTo(Demand.CLOSED);
         chain.pause(Duration.ofMinutes(1));
 
         DecisionView decision = approved(THREE + ", 'keys': [" + pin("ann", "ann") + "]", receipt());
 
-        assertThat(decision.votes()).extracting(Ballot::instance).containsExactly("ann", "ben");
+        assertThat(decision.votes()).extracting(Ballot::instance).containsExactly("alice/ann", "alice/ben");
         assertThat(decision.sealedBallots()).hasSize(3);
         assertThat(unmet(THREE + ", 'keys': [" + pin("ben", "other") + "]", receipt()))
                 .isEqualTo(Demand.KEYS);
@@ -382,13 +372,13 @@ class PolicyTest {
 
     @Test
     void aVoteCannotBeChangedOrTakenFromAnotherDecision() throws Exception {
-        send("ann", new CastVote("ann", "lunch", "approve", Optional.empty()));
+        send("ann", new CastVote(id("ann"), "alice/lunch", "approve", Optional.empty()));
         open(THREE);
         votes("ann=reject");
         Receipt receipt = receipt();
         Receipt.Entry electors = parts(receipt).get(0);
         Receipt.Entry own = parts(receipt).get(1);
-        Receipt.Entry foreign = parts(chain.receipt("decision", "lunch")).get(0);
+        Receipt.Entry foreign = parts(chain.receipt("decision", "alice/lunch")).get(0);
         byte[] changed = QuorumProto.Ballot.parseFrom(own.value().orElseThrow()).toBuilder()
                 .setValue("approve")
                 .build()
@@ -424,17 +414,18 @@ class PolicyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            'electors': ['a'], 'quorum': 'plurality'                        | quorum
-            'electors': ['a']                                               | quorum: is missing
-            'quorum': 'majority'                                            | either electors or groups
-            'electors': ['a'], 'groups': [['a']], 'quorum': 'groups'        | either electors or groups
-            'electors': ['a', 'a'], 'quorum': 'majority'                    | twice
-            'electors': ['a,b'], 'quorum': 'majority'                       | instance id
-            'electors': ['a'], 'quorum': 'majority', 'minGroups': 1         | require groups
-            'groups': [['a']], 'quorum': 'majority'                         | groups need the quorum
-            'electors': ['a'], 'quorum': 'majority', 'key': []              | unknown key
-            'electors': ['a'], 'quorum': 'majority', 'trusted': '7'         | HEIGHT:ID
-            'electors': ['a'], 'quorum': 'majority', 'quorum': 'majority'   | invalid JSON
+            'electors': ['alice/a'], 'quorum': 'plurality' | quorum
+            'electors': ['alice/a'] | quorum: is missing
+            'quorum': 'majority' | either electors or groups
+            'electors': ['alice/a'], 'groups': [['alice/a']], 'quorum': 'groups' | either electors or groups
+            'electors': ['alice/a', 'alice/a'], 'quorum': 'majority' | twice
+            'electors': ['a'], 'quorum': 'majority' | full name
+            'electors': ['alice/a,b'], 'quorum': 'majority' | instance id
+            'electors': ['alice/a'], 'quorum': 'majority', 'minGroups': 1 | require groups
+            'groups': [['alice/a']], 'quorum': 'majority' | groups need the quorum
+            'electors': ['alice/a'], 'quorum': 'majority', 'key': [] | unknown key
+            'electors': ['alice/a'], 'quorum': 'majority', 'trusted': '7' | HEIGHT:ID
+            'electors': ['alice/a'], 'quorum': 'majority', 'quorum': 'majority' | invalid JSON
             """)
     void aMalformedPolicyIsRefusedWithItsReason(String members, String reason) {
         assertThatIllegalArgumentException().isThrownBy(() -> policy(members)).withMessageContaining(reason);
@@ -452,14 +443,10 @@ class PolicyTest {
     @Tag("full")
     void theLargestDecisionHasAReceipt() {
         List<String> ids = IntStream.range(0, Electorate.MAX_SIZE)
-                .mapToObj(number -> "i" + number)
+                .mapToObj(number -> "alice/i" + number)
                 .toList();
-        for (int from = 0; from < ids.size(); from += 250) {
-            send(
-                    "many",
-                    ids.subList(from, from + 250).stream()
-                            .map(RegisterInstance::new)
-                            .toArray(Operation[]::new));
+        for (int from = 0; from < ids.size(); from += 100) {
+            register(ids.subList(from, from + 100));
         }
         Policy policy = new Policy(
                 chain.genesis.chain(),
@@ -473,11 +460,9 @@ class PolicyTest {
         String yes = "y".repeat(QuorumOperation.MAX_VOTE_BYTES);
         String no = "n".repeat(QuorumOperation.MAX_VOTE_BYTES);
         for (int from = 0; from < ids.size(); from += 10) {
-            send(
-                    "many",
-                    IntStream.range(from, from + 10)
-                            .mapToObj(at -> vote(ids.get(at), at < 499 ? no : yes))
-                            .toArray(Operation[]::new));
+            send(IntStream.range(from, from + 10)
+                    .mapToObj(at -> chain.transaction(signer(ids.get(at)), vote(ids.get(at), at < 499 ? no : yes)))
+                    .toArray(Transaction[]::new));
         }
         Receipt receipt = receipt();
         PolicyVerifier verifier = new PolicyVerifier(chain.genesis, policy);

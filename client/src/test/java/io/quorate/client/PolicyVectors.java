@@ -1,10 +1,12 @@
 package io.quorate.client;
 
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
+import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
@@ -14,7 +16,6 @@ import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Pin;
@@ -34,28 +35,29 @@ import java.util.stream.Stream;
 
 /** Policies that are met, unmet in each clause, and invalid. */
 final class PolicyVectors {
-    private static final String THREE = "'electors':['cleo','ann','Zoe'],'quorum':'majority'";
-    private static final String GROUPS = "'groups':[['cleo'],['ann','Zoe']],'quorum':'groups'";
+    private static final String THREE = "'electors':['dave/cleo','dave/ann','dave/Zoe'],'quorum':'majority'";
+    private static final String GROUPS = "'groups':[['dave/cleo'],['dave/ann','dave/Zoe']],'quorum':'groups'";
     private static final List<String> ELECTORS = List.of("ann", "Zoe", "cleo");
     private static final int HEADER_TIME_OFFSET = 88;
 
     private final VectorFiles out;
     private VectorChain chain;
-    private String topic = "release";
+    private String topic = "dave/release";
 
     PolicyVectors(VectorFiles out) {
         this.out = out;
-        this.chain = VectorChain.open(out);
+        this.chain = VectorChain.basic(out);
     }
 
     void generate() {
-        ELECTORS.forEach(name -> chain.send(name, new RegisterInstance(name)));
+        chain.ledger.admit(0, DAVE);
+        chain.register(DAVE, "ann", "Zoe", "cleo", "ci");
         invalidPolicies();
         majority();
         otherRules();
         deadlines();
         weights();
-        members();
+        longKeys();
     }
 
     private void invalidPolicies() {
@@ -83,10 +85,10 @@ final class PolicyVectors {
         unmet("still open", THREE, "closed");
         vote("cleo", "approve");
         add("a majority", THREE, "approved");
-        unmet("another topic", THREE, "topic").put("topic", "release-2");
+        unmet("another topic", THREE, "topic").put("topic", "dave/release-2");
         add("the decision without its parts", THREE, "unmet", chain.ledger.receipt("quorum/decisions", topic))
                 .put("check", "topic");
-        unmet("fewer electors", THREE.replace(",'Zoe'", ""), "electors");
+        unmet("fewer electors", THREE.replace(",'dave/Zoe'", ""), "electors");
         unmet("another quorum", THREE.replace("majority", "supermajority"), "rule");
         unmet("another weighting", THREE + ",'weighting':'stake'", "rule");
         add("the opener, in upper case", THREE + ",'opener':'" + key("ci").toUpperCase(Locale.ROOT) + "'", "approved");
@@ -118,13 +120,13 @@ final class PolicyVectors {
                 GROUPS + ",'minGroups':2,'perGroup':1,'weighting':'equal'",
                 "approved");
         unmet("another threshold", GROUPS + ",'minGroups':1", "electors");
-        unmet("another partition", "'groups':[['cleo','ann'],['Zoe']],'quorum':'groups'", "electors");
+        unmet("another partition", "'groups':[['dave/cleo','dave/ann'],['dave/Zoe']],'quorum':'groups'", "electors");
         open("split", THREE, BallotRule.withoutDeadline());
         ELECTORS.forEach(name -> vote(name, name.equals("ann") ? "approve" : name));
         unmet("no consensus", THREE, "result");
-        topic = "alone";
-        chain.send("ann", new CastVote("ann", topic, "approve", Optional.of(1)));
-        unmet("no list of electors", "'electors':['ann'],'quorum':'majority'", "electors");
+        topic = "dave/alone";
+        chain.send("ann", new CastVote("dave/ann", topic, "approve", Optional.of(1)));
+        unmet("no list of electors", "'electors':['dave/ann'],'quorum':'majority'", "electors");
     }
 
     private void deadlines() {
@@ -135,13 +137,15 @@ final class PolicyVectors {
         ELECTORS.forEach(name -> chain.send(
                 name,
                 new CommitBallot(
-                        name, topic, Commitment.of(chain.ledger.genesis.chain(), topic, name, "approve", nonce))));
+                        "dave/" + name,
+                        topic,
+                        Commitment.of(chain.ledger.genesis.chain(), topic, "dave/" + name, "approve", nonce))));
         unmet("committing", policy, "closed");
         chain.ledger.endEpoch();
-        chain.send("ann", new RevealBallot("ann", topic, "approve", nonce));
+        chain.send("ann", new RevealBallot("dave/ann", topic, "approve", nonce));
         add("expired, and no block has closed it", policy, "unmet", at(end.millis()))
                 .put("check", "result");
-        chain.send("Zoe", new RevealBallot("Zoe", topic, "approve", nonce));
+        chain.send("Zoe", new RevealBallot("dave/Zoe", topic, "approve", nonce));
         add("a millisecond before the deadline", policy, "unmet", at(end.millis() - 1))
                 .put("check", "closed");
         add("decided at the deadline, and no block has closed it", policy, "approved", at(end.millis()));
@@ -149,19 +153,18 @@ final class PolicyVectors {
         add("a wrong key committed, and never revealed", policy + keys("cleo", "other"), "approved");
     }
 
-    /** Ann and Zoe have no stake, and the account of Alice has. */
+    /** Dave has no stake, and Alice has. */
     private void weights() {
-        String policy = "'electors':['ann','Zoe','staked'],'quorum':'majority','weighting':'stake'";
-        Signer staked = ALICE.operator().signer();
-        chain.send(staked, new RegisterInstance("staked"));
+        String policy = "'electors':['dave/ann','dave/Zoe','alice/staked'],'quorum':'majority','weighting':'stake'";
+        chain.register(ALICE, "staked");
         open("weighted", policy, BallotRule.withoutDeadline());
         vote("ann", "approve");
         vote("Zoe", "approve");
         unmet("only electors without weight have voted", policy, "closed");
-        chain.send(staked, new CastVote("staked", topic, "approve", Optional.empty()));
+        chain.send("staked", new CastVote("alice/staked", topic, "approve", Optional.empty()));
         add("the only elector with weight has voted", policy, "approved");
         add("a wrong key voted for, without weight", policy + keys("ann", "other"), "approved");
-        unmet("a wrong key voted for, with weight", policy + keys("staked", "other"), "keys");
+        unmet("a wrong key voted for, with weight", policy + keys("alice/staked", "other"), "keys");
     }
 
     /** The present state under a later header, as when more deadlines pass than one block handles. */
@@ -173,9 +176,9 @@ final class PolicyVectors {
         return VectorChain.sealed(List.of(chain.finalized(later, now.last().set(), 0, 1)), List.of(), now.claim());
     }
 
-    private void members() {
+    private void longKeys() {
         SignatureScheme scheme = VectorChain.scheme("ed25519+ml-dsa-65");
-        chain = VectorChain.ofMembers(out, "hybrid", scheme.id());
+        chain = VectorChain.ofScheme(out, "hybrid", scheme.id());
         topic = "alice/release";
         String policy = "'electors':['alice/qa'],'quorum':'majority'";
         Signer alice = ALICE.operator().signer();
@@ -186,11 +189,11 @@ final class PolicyVectors {
         String pinned = policy + ",'keys':[{'elector':'alice/qa','key':'";
         add("a long key", pinned + qa.publicKey().toHex() + "'}]", "approved");
         add("the address of a long key", pinned + qa.publicKey().address().toHex() + "'}]", "approved");
-        add("a short name on a chain of members", policy.replace("alice/", ""), "invalid-policy");
+        add("a name without its member", policy.replace("alice/", ""), "invalid-policy");
     }
 
     private void open(String next, String policy, BallotRule ballot) {
-        topic = next;
+        topic = "dave/" + next;
         chain.send("ci", opening(policy, ballot));
     }
 
@@ -200,7 +203,7 @@ final class PolicyVectors {
     }
 
     private void vote(String elector, String value) {
-        chain.send(elector, new CastVote(elector, topic, value, Optional.empty()));
+        chain.send(elector, new CastVote("dave/" + elector, topic, value, Optional.empty()));
     }
 
     private static String key(String holder) {
@@ -209,7 +212,8 @@ final class PolicyVectors {
 
     private static String keys(String elector, String... holders) {
         return Stream.of(holders)
-                .map(holder -> "{'elector':'" + elector + "','key':'" + key(holder) + "'}")
+                .map(holder -> "{'elector':'" + Names.complete(Optional.of("dave"), elector) + "','key':'" + key(holder)
+                        + "'}")
                 .collect(Collectors.joining(",", ",'keys':[", "]"));
     }
 

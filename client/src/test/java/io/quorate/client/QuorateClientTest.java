@@ -91,7 +91,8 @@ class QuorateClientTest {
     }
 
     private Transaction transaction() {
-        return chain.transaction(DevelopmentKeys.ALICE.operator().signer(), new QuorumOperation.RegisterInstance("a"));
+        return chain.transaction(
+                DevelopmentKeys.ALICE.operator().signer(), new QuorumOperation.PruneDecision("alice/a"));
     }
 
     @Test

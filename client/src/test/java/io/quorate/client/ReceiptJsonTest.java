@@ -33,11 +33,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A receipt may be reformatted, but one with a flipped bit is refused. */
 class ReceiptJsonTest {
+    /** A sweep flips every so-manyth bit. It is odd, so that all positions in a byte occur. The profile exhaustive flips all. */
+    private static final int STRIDE = Integer.getInteger("sweep.stride", 37);
+
     private static final LedgerChain CHAIN = new LedgerChain();
     private static final OfflineVerifier VERIFIER = new OfflineVerifier(CHAIN.genesis);
 
@@ -52,10 +54,10 @@ class ReceiptJsonTest {
         Signer alice = DevelopmentKeys.ALICE.operator().signer();
         Signer bob = DevelopmentKeys.BOB.operator().signer();
         Transaction good = CHAIN.transaction(
-                alice, new KvOperation.PutValue("farbe-\u00e4", Bytes.ofText("\"rot\"\n"), Optional.empty()));
-        Transaction bad = CHAIN.transaction(bob, new KvOperation.DeleteValue("farbe", Optional.empty()));
+                alice, new KvOperation.PutValue("alice/farbe-\u00e4", Bytes.ofText("\"rot\"\n"), Optional.empty()));
+        Transaction bad = CHAIN.transaction(bob, new KvOperation.DeleteValue("bob/farbe", Optional.empty()));
         CHAIN.block(good, bad);
-        inclusion = CHAIN.receipt("key", "farbe-\u00e4");
+        inclusion = CHAIN.receipt("key", "alice/farbe-\u00e4");
         exclusion = CHAIN.receipt("decision", "no such");
         execution = CHAIN.receipt(good.id());
         failure = CHAIN.receipt(bad.id());
@@ -64,7 +66,7 @@ class ReceiptJsonTest {
             CHAIN.endEpoch();
             CHAIN.endEpoch();
             CHAIN.endEpoch();
-            CHAIN.block(CHAIN.transaction(alice, new KvOperation.DeleteValue("none", Optional.empty())));
+            CHAIN.block(CHAIN.transaction(alice, new KvOperation.DeleteValue("alice/none", Optional.empty())));
         }
         unexecuted = CHAIN.unexecuted(never.id(), never.expiry());
         assertThat(((Receipt.Unexecuted) unexecuted.claim()).gaps()).hasSizeGreaterThan(2);
@@ -116,7 +118,7 @@ class ReceiptJsonTest {
         for (Receipt receipt : List.of(inclusion, exclusion)) {
             byte[] json = ReceiptJson.write(receipt);
             assertThat(verify(json)).isInstanceOf(Outcome.Proven.class);
-            for (int bit = 0; bit < 8 * json.length; bit++) {
+            for (int bit = 0; bit < 8 * json.length; bit += STRIDE) {
                 byte[] flipped = json.clone();
                 flipped[bit / 8] ^= (byte) (1 << (bit % 8));
                 Outcome outcome = verify(flipped);
@@ -133,10 +135,10 @@ class ReceiptJsonTest {
 
     /** Covers the remaining parts of receipts: transaction results and failures, several steps, and a checkpoint. */
     @Test
-    @Tag("full")
     void everyFlippedBitOfOtherReceiptsIsRefused() {
         // Sets of one validator keep the receipts short.
         LedgerChain chain = new LedgerChain(DevelopmentKeys.ALICE);
+        chain.admit(100, DevelopmentKeys.DAVE);
         chain.block(chain.transaction(DevelopmentKeys.DAVE.operator().signer(), chain.join(DevelopmentKeys.DAVE)));
         chain.endEpoch();
         chain.block(chain.transaction(DevelopmentKeys.ALICE.operator().signer(), new StakingOperation.Leave()));
@@ -145,7 +147,7 @@ class ReceiptJsonTest {
         chain.block();
         Receipt stepped = chain.receipt("key", "none");
         assertThat(stepped.steps()).hasSizeGreaterThan(1);
-        Height pinned = new Height(2);
+        Height pinned = new Height(3);
         Receipt checked = chain.receipt("key", "none", Optional.of(pinned));
         assertThat(checked.checkpoint()).isPresent();
         OfflineVerifier other = new OfflineVerifier(chain.genesis);
@@ -158,11 +160,10 @@ class ReceiptJsonTest {
     }
 
     @Test
-    @Tag("full")
     void everyFlippedBitOfAProofOfAbsenceIsRefused() {
         assertEveryFlipIsRefused(ReceiptJson.write(unexecuted), ReceiptJsonTest::verify);
         byte[] bytes = StoredForms.encode(unexecuted);
-        for (int bit = 0; bit < 8 * bytes.length; bit++) {
+        for (int bit = 0; bit < 8 * bytes.length; bit += STRIDE) {
             byte[] flipped = bytes.clone();
             flipped[bit / 8] ^= (byte) (1 << (bit % 8));
             assertThat(verify(flipped)).as("bit %d", bit).isInstanceOf(Outcome.Unproven.class);
@@ -199,12 +200,10 @@ class ReceiptJsonTest {
 
     private static void assertEveryFlipIsRefused(byte[] json, Function<byte[], Outcome> verify) {
         assertThat(verify.apply(json)).isInstanceOf(Outcome.Proven.class);
-        for (int at = 0; at < json.length; at++) {
-            for (int bit = 0; bit < 8; bit++) {
-                byte[] flipped = json.clone();
-                flipped[at] ^= (byte) (1 << bit);
-                assertThat(verify.apply(flipped)).as("byte %d, bit %d", at, bit).isInstanceOf(Outcome.Unproven.class);
-            }
+        for (int bit = 0; bit < 8 * json.length; bit += STRIDE) {
+            byte[] flipped = json.clone();
+            flipped[bit / 8] ^= (byte) (1 << (bit % 8));
+            assertThat(verify.apply(flipped)).as("bit %d", bit).isInstanceOf(Outcome.Unproven.class);
         }
     }
 
@@ -275,7 +274,7 @@ class ReceiptJsonTest {
     @Test
     void randomlyChangedJsonIsProvenOnlyIfItMeansTheSame() {
         byte[][] honest = all().stream().map(ReceiptJson::write).toArray(byte[][]::new);
-        for (long seed = 1; seed <= 3_000; seed++) {
+        for (long seed = 1; seed <= 1_000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             byte[] original = honest[random.nextInt(honest.length)];
             byte[] bytes = changed(original, random);

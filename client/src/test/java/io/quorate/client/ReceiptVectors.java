@@ -10,6 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -21,7 +22,6 @@ import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.Check;
@@ -48,7 +48,7 @@ final class ReceiptVectors {
 
     ReceiptVectors(VectorFiles out) {
         this.out = out;
-        this.chain = VectorChain.open(out);
+        this.chain = VectorChain.basic(out);
         this.ledger = chain.ledger;
     }
 
@@ -65,11 +65,14 @@ final class ReceiptVectors {
     }
 
     private void entries() {
-        chain.send("ann", VectorChain.put("colour", "blue"), VectorChain.put(UNICODE, ""), new RegisterInstance("ann"));
-        Receipt key = ledger.receipt("key", "colour");
+        chain.register(ALICE, "ann");
+        chain.register(BOB, "ben");
+        chain.send("ann", VectorChain.put("alice/colour", "blue"), VectorChain.put("alice/" + UNICODE, ""));
+        Receipt key = ledger.receipt("key", "alice/colour");
         chain.proven("a key", key);
-        chain.proven("a key that is not ASCII", ledger.receipt("key", UNICODE));
-        chain.proven("an instance", ledger.receipt("instance", "ann"));
+        chain.proven("a key that is not ASCII", ledger.receipt("key", "alice/" + UNICODE));
+        chain.proven("an absent key that begins with a byte order mark", ledger.receipt("key", UNICODE));
+        chain.proven("an instance", ledger.receipt("members/instances", "alice/ann"));
         chain.proven("an entry of a table", ledger.receipt("members/members", "alice"));
         chain.proven("an entry with the empty key", ledger.receipt("kv/totals", ""));
         for (boolean other : List.of(true, false)) {
@@ -189,22 +192,24 @@ final class ReceiptVectors {
     }
 
     private void decisions() {
-        chain.proven("an absent decision", ledger.receipt("decision", "lunch"));
+        chain.proven("an absent decision", ledger.receipt("decision", "bob/lunch"));
         chain.send(
                 "ben",
-                new RegisterInstance("ben"),
                 new OpenDecision(
-                        "lunch",
+                        "bob/lunch",
                         new DecisionRules(
-                                new Electorate.Listed(List.of("ann", "ben")),
+                                new Electorate.Listed(List.of("alice/ann", "bob/ben")),
                                 QuorumKind.MAJORITY,
                                 Weighting.EQUAL,
                                 BallotRule.withoutDeadline())));
-        List.of("ann", "ben").forEach(name -> chain.send(name, new CastVote(name, "lunch", "soup", Optional.empty())));
-        Receipt decision = ledger.receipt("decision", "lunch");
+        List.of("alice/ann", "bob/ben")
+                .forEach(name ->
+                        chain.send(Names.local(name), new CastVote(name, "bob/lunch", "soup", Optional.empty())));
+        Receipt decision = ledger.receipt("decision", "bob/lunch");
         chain.proven("a decision with its electors and ballots", decision);
-        chain.proven("a decision as an entry of its table, without parts", ledger.receipt("quorum/decisions", "lunch"));
-        chain.proven("a ballot with the one before it", ledger.receipt("ballot", "0/ben"));
+        chain.proven(
+                "a decision as an entry of its table, without parts", ledger.receipt("quorum/decisions", "bob/lunch"));
+        chain.proven("a ballot with the one before it", ledger.receipt("ballot", "0/bob/ben"));
         chain.refused(
                 "a ballot omitted",
                 Check.PARTS,
@@ -230,10 +235,10 @@ final class ReceiptVectors {
     }
 
     private void transactions() {
-        Transaction good =
-                chain.transaction(VectorChain.signer("ann"), VectorChain.put("a", "1"), VectorChain.put("a", "2"));
-        Transaction failed =
-                chain.transaction(VectorChain.signer("ben"), VectorChain.put("b", "1"), new RegisterInstance("ann"));
+        Transaction good = chain.transaction(
+                VectorChain.signer("ann"), VectorChain.put("alice/a", "1"), VectorChain.put("alice/a", "2"));
+        Transaction failed = chain.transaction(
+                VectorChain.signer("ben"), VectorChain.put("bob/b", "1"), VectorChain.put("alice/b", "1"));
         Transaction empty = chain.transaction(VectorChain.signer("ann"));
         ledger.block(good, failed, empty);
         Receipt receipt = ledger.receipt(good.id());
@@ -325,6 +330,7 @@ final class ReceiptVectors {
 
     private void epochs() {
         Pin pin = Pin.of(ledger.top().header());
+        ledger.admit(100, DAVE, EVE, FERDIE);
         for (int i = 0; i < 3; i++) {
             DevelopmentKeys joining = List.of(DAVE, EVE, FERDIE).get(i);
             chain.send(joining.operator().signer(), ledger.join(joining));
@@ -333,8 +339,8 @@ final class ReceiptVectors {
             ledger.endEpoch();
         }
         ledger.endEpoch();
-        Receipt whole = ledger.receipt("key", "colour");
-        Receipt pinned = ledger.receipt("key", "colour", Optional.of(pin.height()));
+        Receipt whole = ledger.receipt("key", "alice/colour");
+        Receipt pinned = ledger.receipt("key", "alice/colour", Optional.of(pin.height()));
         chain.proven("after all validators were replaced", whole);
         chain.proven("from a checkpoint", pinned, Optional.of(pin));
         chain.refused(
@@ -354,7 +360,7 @@ final class ReceiptVectors {
     }
 
     private void scheme(String name, String scheme) {
-        VectorChain other = VectorChain.ofMembers(out, name, scheme);
+        VectorChain other = VectorChain.ofScheme(out, name, scheme);
         other.send(ALICE.operator().signer(), VectorChain.put("alice/colour", "blue"));
         Receipt receipt = other.ledger.receipt("key", "alice/colour");
         other.proven("signed with " + scheme, receipt);

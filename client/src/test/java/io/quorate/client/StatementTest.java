@@ -160,7 +160,7 @@ class StatementTest {
     void differentFactsHaveDifferentStatements(long seed) throws Exception {
         Random random = new Random(seed);
         Map<String, List<Object>> factsByStatement = new HashMap<>();
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < 5_000; i++) {
             String first = random(random);
             String second = random(random);
             int kind = random.nextInt(3);

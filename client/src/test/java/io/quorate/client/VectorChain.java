@@ -15,6 +15,7 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -26,7 +27,6 @@ import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Pin;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -36,7 +36,6 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -65,16 +64,15 @@ final class VectorChain {
         out.genesis(name, Json.read(ledger.genesisFile));
     }
 
-    /** A new history of the open chain of Alice, Bob and Charlie. */
-    static VectorChain open(VectorFiles out) {
-        return new VectorChain(out, "open", LedgerChain.specification(SignatureSchemes.ed25519(), ALICE, BOB, CHARLIE));
+    /** A new history of the chain of Alice, Bob and Charlie. */
+    static VectorChain basic(VectorFiles out) {
+        return new VectorChain(
+                out, "basic", LedgerChain.specification(SignatureSchemes.ed25519(), ALICE, BOB, CHARLIE));
     }
 
-    /** A new history of a chain with the members Alice and Bob. */
-    static VectorChain ofMembers(VectorFiles out, String name, String scheme) {
-        ObjectNode file = GenesisFormat.tree(LedgerChain.specification(scheme(scheme), ALICE, BOB)
-                .withStaking(Staking.DEFAULT)
-                .withAccess(Access.MEMBERS));
+    /** A new history of a chain of Alice and Bob, who vote with this scheme. */
+    static VectorChain ofScheme(VectorFiles out, String name, String scheme) {
+        ObjectNode file = GenesisFormat.tree(LedgerChain.specification(scheme(scheme), ALICE, BOB));
         file.put("maxBlockBytes", Limits.MAX_BODY_BYTES);
         return new VectorChain(out, name, GenesisFormat.parse(file.toString().getBytes(UTF_8), name));
     }
@@ -114,6 +112,15 @@ final class VectorChain {
 
     void send(Signer sender, Operation... operations) {
         assertThat(ledger.block(transaction(sender, operations))).hasOnlyElementsOfType(TransactionResult.Ok.class);
+    }
+
+    /** Registers an instance of the member for each holder, under the holder's name and key. */
+    void register(DevelopmentKeys member, String... holders) {
+        send(
+                member.operator().signer(),
+                Stream.of(holders)
+                        .map(holder -> ledger.registration(member.id() + "/" + holder, signer(holder)))
+                        .toArray(Operation[]::new));
     }
 
     void send(String sender, Operation... operations) {

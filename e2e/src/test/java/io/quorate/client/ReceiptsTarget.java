@@ -34,12 +34,12 @@ import java.util.stream.Stream;
 
 /** Receipts in both forms, and policies: whatever the verifier accepts is true of the chain. */
 public final class ReceiptsTarget implements FuzzTarget {
-    private static final String TOPIC = "release";
+    private static final String TOPIC = "alice/release";
     private static final Signer SENDER = DevelopmentKeys.EVE.operator().signer();
 
     private final LedgerChain chain = new LedgerChain(DevelopmentKeys.ALICE);
     private final OfflineVerifier verifier = new OfflineVerifier(chain.genesis);
-    private final byte[] policyFile = policy("'electors':['ann'],'quorum':'majority'");
+    private final byte[] policyFile = policy("'electors':['alice/ann'],'quorum':'majority'");
     private final Policy policy = Policy.parse(policyFile);
     private final PolicyVerifier gate = new PolicyVerifier(chain.genesis, policy);
     private final Transaction executed;
@@ -47,12 +47,13 @@ public final class ReceiptsTarget implements FuzzTarget {
     private final Receipt approval;
 
     public ReceiptsTarget() {
+        chain.admit(100, DevelopmentKeys.DAVE);
+        chain.block(transaction(DevelopmentKeys.ALICE.operator().signer(), chain.registration("alice/ann", SENDER)));
         executed = transaction(
                 SENDER,
-                new QuorumOperation.RegisterInstance("ann"),
                 new QuorumOperation.OpenDecision(TOPIC, policy.rules(BallotRule.withoutDeadline())),
-                new QuorumOperation.CastVote("ann", TOPIC, "yes", Optional.empty()),
-                new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()));
+                new QuorumOperation.CastVote("alice/ann", TOPIC, "yes", Optional.empty()),
+                new KvOperation.PutValue("alice/k", Bytes.ofText("v"), Optional.empty()));
         Transaction join = transaction(DevelopmentKeys.DAVE.operator().signer(), chain.join(DevelopmentKeys.DAVE));
         result = chain.block(executed, join).get(0);
         chain.endEpoch();
@@ -83,13 +84,15 @@ public final class ReceiptsTarget implements FuzzTarget {
         String key = SENDER.publicKey().toHex();
         List<byte[]> seeds = new ArrayList<>(List.of(
                 policyFile,
-                policy("'groups':[['ann','ben'],['cleo']],'quorum':'groups','minGroups':1,'perGroup':1"),
-                policy("'electors':['ann'],'quorum':'majority','weighting':'equal','opener':'" + key
-                        + "','keys':[{'elector':'ann','key':'" + key + "'}],'trusted':'" + Pin.of(approval.proven())
+                policy(
+                        "'groups':[['alice/ann','alice/ben'],['alice/cleo']],'quorum':'groups','minGroups':1,'perGroup':1"),
+                policy("'electors':['alice/ann'],'quorum':'majority','weighting':'equal','opener':'" + key
+                        + "','keys':[{'elector':'alice/ann','key':'" + key + "'}],'trusted':'"
+                        + Pin.of(approval.proven())
                         + "'")));
         for (Receipt receipt : List.of(
                 approval,
-                chain.receipt(LedgerEntries.KEY, "k"),
+                chain.receipt(LedgerEntries.KEY, "alice/k"),
                 chain.receipt(LedgerEntries.KEY, "absent"),
                 chain.receipt(executed.id()),
                 chain.unexecuted(new TransactionId(Hash.ZERO), executed.expiry()))) {

@@ -97,7 +97,7 @@ class PostQuantumTest {
             first.awaitBlockAbove(1);
             assertThat(first.client().validators("publicKey")).allMatch(key -> key.length() == 64);
             assertThat(GenesisFile.read(first.file("genesis.json")).members())
-                    .allMatch(member -> member.accountKey().length() == PublicKey.ADDRESS_BYTES);
+                    .allMatch(member -> member.account().length() == PublicKey.ADDRESS_BYTES);
 
             QuorateClient client = new QuorateClient(
                     RpcClient.at(first.client().url().toString()).connection());

@@ -94,9 +94,8 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
                 .filter(rules -> rules.ballot().end().isEmpty())
                 .orElseThrow(() -> NOT_AGREED.reject(terms.getDecision()));
         // A member's balance survives a change of its keys. Only its operator keys spend it.
-        String payer = context.isOperator()
-                ? context.member().orElseThrow()
-                : context.sender().toHex();
+        String payer =
+                context.isOperator() ? context.member() : context.sender().toHex();
         add(context, payer, -terms.getAmount());
         return Hold.newBuilder().setTerms(terms).setPayer(payer).build();
     }

@@ -9,21 +9,18 @@ import io.quorate.client.RpcConnection;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.Passphrase;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A client: settles a hold, and verifies the outcome. Arguments: a node's URL, the genesis file, the hold's id and, on a
- * chain of members, the file of an operator or instance key. QUORATE_PASSPHRASE has its passphrase, and
+ * A client: settles a hold, and verifies the outcome. Arguments: a node's URL, the genesis file, the hold's id, and
+ * the file of an operator or instance key. QUORATE_PASSPHRASE has its passphrase, and
  * QUORATE_RPC_TOKEN the node's token.
  */
 public final class Settle {
@@ -38,7 +35,7 @@ public final class Settle {
             Transaction transaction = new TransactionBuilder(genesis.chain(), client.expiry(Duration.ofMinutes(2)))
                     .add(Operation.of(
                             Escrow.NAME, Call.newBuilder().setSettle(id).build()))
-                    .sign(arguments.length > 3 ? load(Path.of(arguments[3])) : guest());
+                    .sign(load(Path.of(arguments[3])));
             client.submit(transaction, Duration.ofMinutes(1));
         }
 
@@ -59,11 +56,5 @@ public final class Settle {
                 .load(name, passphrase)
                 .orElseThrow(() -> new IllegalArgumentException("there is no key file " + file))
                 .signer();
-    }
-
-    /** A new key, which only an open chain accepts. */
-    private static Signer guest() {
-        SignatureScheme ed25519 = SignatureSchemes.ed25519();
-        return ed25519.signer(ed25519.generateSeed(new SecureRandom()));
     }
 }

@@ -21,36 +21,40 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 class EscrowTest {
-    private static final String ALICE = ModuleTester.account("alice").toHex();
-    private static final String BOB = ModuleTester.account("bob").toHex();
-    private static final List<String> ELECTORS = List.of("buyer", "seller", "arbiter");
+    private static final String ORDER = "alice/order";
+    private static final List<String> ELECTORS = List.of("alice/buyer", "bob/seller", "jury/arbiter");
     private static final Settings SETTINGS =
-            Settings.newBuilder().putBalances(ALICE, 100).build();
+            Settings.newBuilder().putBalances("alice", 100).build();
 
-    private ModuleTester<Call, Hold, Query> escrow = ModuleTester.of(new Escrow(), SETTINGS);
+    private ModuleTester<Call, Hold, Query> escrow = start(SETTINGS);
 
-    /** Registers the electors, and opens a decision. For brevity one sender owns them all. */
-    private static Operation[] open(String topic, List<String> electors) {
+    private static ModuleTester<Call, Hold, Query> start(Settings settings) {
+        ModuleTester<Call, Hold, Query> tester = ModuleTester.of(new Escrow(), settings, "alice", "bob", "jury");
+        ELECTORS.forEach(elector -> tester.registerInstance(elector, "order"));
+        return tester;
+    }
+
+    private static Operation open(String topic, List<String> electors) {
         return open(topic, electors, BallotRule.withoutDeadline());
     }
 
-    private static Operation[] open(String topic, List<String> electors, BallotRule ballot) {
+    private static Operation open(String topic, List<String> electors, BallotRule ballot) {
         DecisionRules rules =
                 new DecisionRules(new Electorate.Listed(electors), QuorumKind.SUPERMAJORITY, Weighting.EQUAL, ballot);
-        return Stream.concat(
-                        electors.stream().map(QuorumOperation.RegisterInstance::new),
-                        Stream.of(new QuorumOperation.OpenDecision(topic, rules)))
-                .toArray(Operation[]::new);
+        return new QuorumOperation.OpenDecision(topic, rules);
     }
 
-    private static Operation[] decide(String topic, String value) {
-        return Stream.of("seller", "arbiter")
-                .map(elector -> new QuorumOperation.CastVote(elector, topic, value, Optional.empty()))
-                .toArray(Operation[]::new);
+    private static Operation vote(String elector, String topic, String value) {
+        return new QuorumOperation.CastVote(elector, topic, value, Optional.empty());
+    }
+
+    /** Two of the three electors vote for a value. */
+    private void decide(String value) {
+        ELECTORS.subList(1, 3).forEach(elector -> escrow.send(elector, vote(elector, ORDER, value)));
     }
 
     private static Call hold(String id, long amount) {
-        Terms.Builder terms = Terms.newBuilder().setId(id).setPayee(BOB).setAmount(amount);
+        Terms.Builder terms = Terms.newBuilder().setId(id).setPayee("bob").setAmount(amount);
         return Call.newBuilder()
                 .setHold(terms.setDecision(id).addAllElectors(ELECTORS))
                 .build();
@@ -71,32 +75,32 @@ class EscrowTest {
 
     @Test
     void paysOutOnceWhenTheElectorsSaySo() {
-        escrow.send("jury", open("order", ELECTORS));
-        assertEquals(Escrow.NO_FUNDS.with(100), escrow.fails("alice", hold("order", 101)));
-        escrow.call("alice", hold("order", 30));
-        assertEquals("UNDECIDED", escrow.fails("bob", settle("order")).code());
+        escrow.send("alice", open(ORDER, ELECTORS));
+        assertEquals(Escrow.NO_FUNDS.with(100), escrow.fails("alice", hold(ORDER, 101)));
+        escrow.call("alice", hold(ORDER, 30));
+        assertEquals("UNDECIDED", escrow.fails("bob", settle(ORDER)).code());
 
-        escrow.send("jury", decide("order", "pay"));
-        assertEquals(Hold.Status.PAID, escrow.call("bob", settle("order")).getStatus());
-        assertEquals("NOT_HELD", escrow.fails("bob", settle("order")).code());
-        assertEquals(List.of(70L, 30L), List.of(balance(ALICE), balance(BOB)));
+        decide("pay");
+        assertEquals(Hold.Status.PAID, escrow.call("bob", settle(ORDER)).getStatus());
+        assertEquals("NOT_HELD", escrow.fails("bob", settle(ORDER)).code());
+        assertEquals(List.of(70L, 30L), List.of(balance("alice"), balance("bob")));
     }
 
     @Test
     void refundsOnAnyOtherResult() {
-        escrow.send("jury", open("order", ELECTORS));
-        escrow.call("alice", hold("order", 30));
-        escrow.send("jury", decide("order", "refund"));
+        escrow.send("alice", open(ORDER, ELECTORS));
+        escrow.call("alice", hold(ORDER, 30));
+        decide("refund");
 
-        assertEquals(Hold.Status.REFUNDED, escrow.call("bob", settle("order")).getStatus());
-        assertEquals(100, balance(ALICE));
+        assertEquals(Hold.Status.REFUNDED, escrow.call("bob", settle(ORDER)).getStatus());
+        assertEquals(100, balance("alice"));
     }
 
     @Test
     void refusesADecisionOfOtherElectors() {
-        escrow.send("bob", open("order", List.of("seller", "friend-1", "friend-2")));
+        escrow.send("alice", open(ORDER, List.of("alice/buyer")));
 
-        assertEquals("NOT_AGREED", escrow.fails("alice", hold("order", 30)).code());
+        assertEquals("NOT_AGREED", escrow.fails("alice", hold(ORDER, 30)).code());
     }
 
     @Test
@@ -104,73 +108,55 @@ class EscrowTest {
         escrow.send(
                 "alice",
                 open(
-                        "order",
+                        ORDER,
                         ELECTORS,
                         new BallotRule.Open(Optional.of(escrow.time().plus(Duration.ofHours(1))))));
 
-        assertEquals("NOT_AGREED", escrow.fails("alice", hold("order", 30)).code());
+        assertEquals("NOT_AGREED", escrow.fails("alice", hold(ORDER, 30)).code());
     }
 
     @Test
     void aMalformedCallAndAnExceptionFailTheirTransactionsOnly() {
-        escrow = ModuleTester.of(
-                new Escrow(),
-                SETTINGS.toBuilder().putBalances(BOB, Long.MAX_VALUE).build());
-        escrow.send("jury", open("order", ELECTORS));
-        escrow.send("jury", decide("order", "pay"));
+        escrow = start(SETTINGS.toBuilder().putBalances("bob", Long.MAX_VALUE).build());
+        escrow.send("alice", open(ORDER, ELECTORS));
+        decide("pay");
 
         List<TransactionResult> results = escrow.block(
-                escrow.transaction("alice", operation(hold("order", -1))),
-                escrow.transaction("alice", operation(hold("order", 1)), operation(settle("order"))), // overflows
-                escrow.transaction("alice", operation(hold("order", 5))));
+                escrow.transaction("alice", operation(hold(ORDER, -1))),
+                escrow.transaction("alice", operation(hold(ORDER, 1)), operation(settle(ORDER))), // overflows
+                escrow.transaction("alice", operation(hold(ORDER, 5))));
 
         assertEquals("MALFORMED_OPERATION", ((TransactionResult.Failed) results.get(0)).code());
         assertEquals("MODULE_ERROR", ((TransactionResult.Failed) results.get(1)).code());
-        assertEquals(95, balance(ALICE));
+        assertEquals(95, balance("alice"));
     }
 
     @Test
     void aMemberPaysByItsOperatorKeyAndOnlyUnderItsOwnNames() {
-        Settings settings = Settings.newBuilder().putBalances("acme", 100).build();
-        escrow = ModuleTester.ofMembers(new Escrow(), settings, "acme", "globex");
-        List<String> electors = List.of("acme/buyer", "globex/seller");
-        electors.forEach(elector -> escrow.registerInstance(elector, "order"));
-        DecisionRules rules = new DecisionRules(
-                new Electorate.Listed(electors),
-                QuorumKind.SUPERMAJORITY,
-                Weighting.EQUAL,
-                BallotRule.withoutDeadline());
-        escrow.send("acme/buyer", new QuorumOperation.OpenDecision("acme/order", rules));
-        Terms.Builder terms = Terms.newBuilder().setId("acme/order").setDecision("acme/order");
-        Call hold = Call.newBuilder()
-                .setHold(terms.setPayee("globex").setAmount(30).addAllElectors(electors))
-                .build();
+        escrow.send("alice/buyer", open(ORDER, ELECTORS));
 
-        assertEquals("FOREIGN_ID", escrow.fails("globex", hold).code());
-        assertEquals(Escrow.NO_FUNDS.with(0), escrow.fails("acme/buyer", hold));
-        escrow.call("acme", hold);
-        for (String elector : electors) {
-            escrow.send(elector, new QuorumOperation.CastVote(elector, "acme/order", "pay", Optional.empty()));
-        }
-        escrow.call("globex/seller", settle("acme/order"));
-        assertEquals(List.of(70L, 30L), List.of(balance("acme"), balance("globex")));
+        assertEquals("FOREIGN_ID", escrow.fails("bob", hold(ORDER, 30)).code());
+        assertEquals(Escrow.NO_FUNDS.with(0), escrow.fails("alice/buyer", hold(ORDER, 30)));
+        escrow.call("alice", hold(ORDER, 30));
+        assertEquals(70, balance("alice"));
     }
 
     @TestFactory
     Stream<DynamicTest> noFaultCreatesOrLosesMoney() {
         return ModuleCluster.of(new Escrow(), SETTINGS)
                 .workload(step -> {
-                    String id = "order-" + step.random(20);
+                    String id = "alice/order-" + step.random(10);
+                    String elector = step.pick(ELECTORS);
                     switch (step.random(4)) {
-                        case 0 -> step.submit("jury", open(id, ELECTORS));
+                        case 0 -> step.submit("alice", open(id, ELECTORS));
                         case 1 -> step.submit("alice", operation(hold(id, 1 + step.random(10))));
-                        case 2 -> step.submit("jury", decide(id, step.pick(List.of("pay", "refund"))));
+                        case 2 -> step.submit(elector, vote(elector, id, step.pick(List.of("pay", "refund"))));
                         default -> step.submit("bob", operation(settle(id)));
                     }
                 })
                 .invariant(state -> {
                     long total = 0;
-                    for (String account : List.of(ALICE, BOB)) {
+                    for (String account : List.of("alice", "bob")) {
                         total += state.getOrDefault(Escrow.BALANCES, account).getAmount();
                     }
                     for (var entry : state.scan(Escrow.HOLDS, "", 20)) {

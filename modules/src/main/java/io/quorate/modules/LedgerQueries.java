@@ -1,7 +1,6 @@
 package io.quorate.modules;
 
 import io.quorate.chain.members.Members;
-import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
@@ -11,7 +10,6 @@ import io.quorate.modules.ballots.SealedBallot;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.decisions.Elector;
-import io.quorate.modules.decisions.Instance;
 import io.quorate.modules.decisions.Opening;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.decisions.Rules;
@@ -24,7 +22,6 @@ import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads decisions, instances and values from a state. As thread-safe as the state. Each call reads a bounded number of
+ * Reads decisions and values from a state. As thread-safe as the state. Each call reads a bounded number of
  * entries. Malformed names are not found; they cause no exception.
  */
 public record LedgerQueries(ReadableState state) {
@@ -88,9 +85,6 @@ public record LedgerQueries(ReadableState state) {
             Optional<Decision.Closing> closing,
             boolean pruned) {}
 
-    /** A registered instance: its key, and where and by which transaction it was registered. */
-    public record InstanceView(String id, PublicKey publicKey, Height height, TransactionId transaction) {}
-
     /** A value of the store: its owner, and where it was last written. */
     public record ValueView(String key, Bytes value, PublicKey owner, Height height) {}
 
@@ -103,47 +97,28 @@ public record LedgerQueries(ReadableState state) {
         return Decisions.find(tables(), topic).map(decision -> view(decision, now));
     }
 
-    /** A guest's instance. {@link Members#instance} finds those of members. */
-    public Optional<InstanceView> instance(String id) {
-        return Instance.find(tables(), id)
-                .map(found -> new InstanceView(found.id(), found.key(), found.height(), found.transaction()));
-    }
-
     /** The value of a key of the store. */
     public Optional<ValueView> value(String key) {
         return StoredValue.find(tables(), key)
                 .map(found -> new ValueView(key, found.value(), found.owner(), found.height()));
     }
 
-    /** What a guest's key holds. */
-    public Usage usage(PublicKey guest) {
-        return usageOf(guest.toHex());
-    }
-
-    /** What a member holds in its namespace, with all its keys. The chain limits its instances, so they count as 0. */
+    /** What a member holds, with all its keys. */
     public Usage usage(String member) {
-        return usageOf(Holder.idOf(member));
-    }
-
-    private Usage usageOf(String holder) {
-        QuorumProto.Usage quorum = tables().getOrDefault(QuorumTables.USAGE, holder);
-        KvProto.Usage values = tables().getOrDefault(KvModule.USAGE, holder);
-        return new Usage(
-                quorum.getInstances(),
-                quorum.getOpenDecisions(),
-                values.getKeys(),
-                quorum.getBytes() + values.getBytes());
+        QuorumProto.Usage quorum = tables().getOrDefault(QuorumTables.USAGE, member);
+        KvProto.Usage values = tables().getOrDefault(KvModule.USAGE, member);
+        return new Usage(quorum.getOpenDecisions(), values.getKeys(), quorum.getBytes() + values.getBytes());
     }
 
     public Summary summary() {
         QuorumProto.Totals totals = tables().getOrDefault(QuorumTables.TOTALS, "");
         long keys = tables().getOrDefault(KvModule.TOTALS, "").getKeys();
-        long ofMembers = new Members(state)
+        long instances = new Members(state)
                 .all().stream()
                         .filter(member -> !member.getExpelled())
                         .mapToLong(member -> member.getInstanceKeys().getActive())
                         .sum();
-        return new Summary(totals.getDecisions(), totals.getDecided(), totals.getInstances() + ofMembers, keys);
+        return new Summary(totals.getDecisions(), totals.getDecided(), instances, keys);
     }
 
     /**
@@ -175,11 +150,6 @@ public record LedgerQueries(ReadableState state) {
     /** Key of a decision's entry, for proofs. {@link Decision#fromBytes} decodes it. */
     public static StateKey decisionKey(String topic) {
         return TableKeys.of(QuorumTables.DECISIONS, topic);
-    }
-
-    /** Key of an instance's entry, for proofs. {@link Instance#fromBytes} decodes it. */
-    public static StateKey instanceKey(String id) {
-        return TableKeys.of(QuorumTables.INSTANCES, id);
     }
 
     /** Key of the entry of a stored value, for proofs. {@link StoredValue#fromBytes} decodes it. */

@@ -5,6 +5,7 @@ import static io.quorate.modules.Poll.listed;
 import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision.Closing;
@@ -97,9 +98,9 @@ class DeadlineTest {
         assertThat(poll.chain.events(QuorumEvents.DECISION_CLOSED))
                 .containsExactly(new Event(
                         QuorumEvents.DECISION_CLOSED,
-                        new TreeMap<>(
-                                Map.of("decision", "lunch", "status", "EXPIRED", "voteCount", "0", "quorum", "2"))));
-        assertThat(poll.chain.queries().usage(ANNA).openDecisions()).isZero();
+                        new TreeMap<>(Map.of(
+                                "decision", "anna/lunch", "status", "EXPIRED", "voteCount", "0", "quorum", "2"))));
+        assertThat(poll.chain.queries().usage("anna").openDecisions()).isZero();
     }
 
     @Test
@@ -121,16 +122,17 @@ class DeadlineTest {
     @Test
     void aBlockRecordsAtMostAHundredClosings() {
         LedgerTestChain chain = LedgerTestChain.fresh();
-        chain.succeed(ANNA, new QuorumOperation.RegisterInstance("late"));
+        chain.register("anna/late");
         int decisions = 2 * CLOSINGS + 1;
-        openUntil(chain, "t", decisions, 1_000);
+        openUntil(chain, "anna/t", decisions, 1_000);
 
         chain.nextAt(chain.time().plus(Duration.ofSeconds(2_000)));
-        Operation touch = new QuorumOperation.CastVote("late", "t" + (decisions - 1), "v", Optional.empty());
-        assertThat(chain.fail(ANNA, touch)).as("the last of them").isEqualTo(FailureCode.DECISION_CLOSED);
+        Operation touch = new QuorumOperation.CastVote("anna/late", "anna/t" + (decisions - 1), "v", Optional.empty());
+        assertThat(chain.refused(touch)).as("the last of them").isEqualTo(FailureCode.DECISION_CLOSED);
         assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS);
-        assertThat(chain.queries().usage(ANNA).openDecisions()).isEqualTo(decisions - CLOSINGS);
-        assertThat(chain.decision("t" + (decisions - 1)).orElseThrow().status()).isEqualTo(Status.EXPIRED);
+        assertThat(chain.queries().usage("anna").openDecisions()).isEqualTo(decisions - CLOSINGS);
+        assertThat(chain.decision("anna/t" + (decisions - 1)).orElseThrow().status())
+                .isEqualTo(Status.EXPIRED);
         chain.block();
         assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(2 * CLOSINGS);
         chain.block();
@@ -138,8 +140,8 @@ class DeadlineTest {
         assertThat(chain.events(QuorumEvents.DECISION_CLOSED))
                 .extracting(event -> event.fields().get("decision"))
                 .as("each once, in their order")
-                .containsExactlyElementsOf(names("t", decisions));
-        assertThat(chain.queries().usage(ANNA).openDecisions()).isZero();
+                .containsExactlyElementsOf(names("anna/t", decisions));
+        assertThat(chain.queries().usage("anna").openDecisions()).isZero();
     }
 
     /**
@@ -149,36 +151,36 @@ class DeadlineTest {
     @Test
     void anOverdueDecisionIsClosedByItsPruning() {
         LedgerTestChain chain =
-                new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 20, Duration.ofSeconds(1_000), List.of()));
+                new LedgerTestChain(new LedgerTerms(10_000, 10, 1 << 20, Duration.ofSeconds(1_000), List.of()));
         BlockTime start = chain.time();
         int decisions = CLOSINGS + 2;
-        openUntil(chain, "t", decisions, 1_000);
-        Operation last = new QuorumOperation.PruneDecision("t" + (decisions - 1));
+        openUntil(chain, "anna/t", decisions, 1_000);
+        Operation last = new QuorumOperation.PruneDecision("anna/t" + (decisions - 1));
 
         chain.nextAt(start.plus(Duration.ofSeconds(1_000 + 1_000)));
-        assertThat(chain.succeed(ANNA, last)).isEqualTo(new QuorumResult.Pruned("t" + (decisions - 1)));
-        assertThat(chain.decision("t" + (decisions - 1)).orElseThrow().closing())
+        assertThat(chain.succeed(ANNA, last)).isEqualTo(new QuorumResult.Pruned("anna/t" + (decisions - 1)));
+        assertThat(chain.decision("anna/t" + (decisions - 1)).orElseThrow().closing())
                 .contains(new Closing(Status.EXPIRED, chain.height(), chain.time()));
         assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS + 1);
-        assertThat(chain.queries().usage(ANNA).openDecisions()).isEqualTo(1);
+        assertThat(chain.queries().usage("anna").openDecisions()).isEqualTo(1);
         chain.block();
         chain.block();
         assertThat(chain.events(QuorumEvents.DECISION_CLOSED))
                 .extracting(event -> event.fields().get("decision"))
                 .as("each once")
-                .containsExactlyInAnyOrderElementsOf(names("t", decisions));
-        assertThat(chain.queries().usage(ANNA).openDecisions()).isZero();
+                .containsExactlyInAnyOrderElementsOf(names("anna/t", decisions));
+        assertThat(chain.queries().usage("anna").openDecisions()).isZero();
     }
 
     /** A decision that a block closes late can be pruned at the same time as the others. */
     @Test
     void theRetentionRunsFromTheDeadline() {
         LedgerTestChain chain =
-                new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 20, Duration.ofSeconds(50), List.of()));
+                new LedgerTestChain(new LedgerTerms(10_000, 10, 1 << 20, Duration.ofSeconds(50), List.of()));
         BlockTime start = chain.time();
-        openUntil(chain, "t", CLOSINGS + 1, 100);
-        Operation first = new QuorumOperation.PruneDecision("t0");
-        Operation last = new QuorumOperation.PruneDecision("t" + CLOSINGS);
+        openUntil(chain, "anna/t", CLOSINGS + 1, 100);
+        Operation first = new QuorumOperation.PruneDecision("anna/t0");
+        Operation last = new QuorumOperation.PruneDecision("anna/t" + CLOSINGS);
 
         chain.nextAt(start.plus(Duration.ofSeconds(149)));
         assertThat(chain.fail(ANNA, first)).isEqualTo(FailureCode.TOO_EARLY);
@@ -189,31 +191,31 @@ class DeadlineTest {
     /** If a transaction fails after a pruning, the decision is closed later by a block. */
     @Test
     void aFailedPruningDoesNotCloseTheDecision() {
-        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 20, Duration.ZERO, List.of()));
+        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10_000, 10, 1 << 20, Duration.ZERO, List.of()));
         int decisions = CLOSINGS + 1;
-        openUntil(chain, "t", decisions, 100);
-        Operation prune = new QuorumOperation.PruneDecision("t" + (decisions - 1));
+        openUntil(chain, "anna/t", decisions, 100);
+        Operation prune = new QuorumOperation.PruneDecision("anna/t" + (decisions - 1));
 
         chain.nextAt(chain.time().plus(Duration.ofSeconds(200)));
         assertThat(chain.fail(ANNA, prune, prune)).isEqualTo(FailureCode.ALREADY_PRUNED);
         assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS);
         chain.succeed(ANNA, prune);
         assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(decisions);
-        assertThat(chain.queries().usage(ANNA).openDecisions()).isZero();
+        assertThat(chain.queries().usage("anna").openDecisions()).isZero();
     }
 
     @Test
     void decidedDecisionsDoNotCountTowardsTheHundred() {
         LedgerTestChain chain = LedgerTestChain.fresh();
-        chain.succeed(ANNA, new QuorumOperation.RegisterInstance("a"));
-        openUntil(chain, "decided", 1_500, 1_000);
-        openUntil(chain, "open", 70, 1_000);
+        chain.register("anna/a");
+        openUntil(chain, "anna/decided", 1_500, 1_000);
+        openUntil(chain, "anna/open", 70, 1_000);
         for (int from = 0; from < 1_500; from += 250) {
             List<Operation> votes = new ArrayList<>();
-            for (String topic : names("decided", 1_500).subList(from, from + 250)) {
-                votes.add(new QuorumOperation.CastVote("a", topic, "v", Optional.empty()));
+            for (String topic : names("anna/decided", 1_500).subList(from, from + 250)) {
+                votes.add(new QuorumOperation.CastVote("anna/a", topic, "v", Optional.empty()));
             }
-            chain.succeed(ANNA, votes.toArray(Operation[]::new));
+            chain.cast(votes.toArray(Operation[]::new));
         }
         chain.nextAt(chain.time().plus(Duration.ofSeconds(2_000)));
         chain.block();
@@ -226,11 +228,10 @@ class DeadlineTest {
         Poll poll = Poll.of("a", "b");
         OpenDecision open = new OpenDecision(Poll.TOPIC, rules(listed("a"), QuorumKind.PLURALITY, poll.until(100)));
 
-        assertThat(poll.chain.fail(LedgerTestChain.BEN, open, Poll.cast("a", "x"), Poll.cast("b", "x")))
+        assertThat(poll.chain.fail(LedgerTestChain.keyOf("anna/a"), open, Poll.cast("a", "x"), Poll.cast("a", "x")))
                 .isEqualTo(FailureCode.DECISION_CLOSED);
         assertThat(poll.chain.decision(Poll.TOPIC)).isEmpty();
-        assertThat(poll.chain.queries().usage(LedgerTestChain.BEN).openDecisions())
-                .isZero();
+        assertThat(poll.chain.queries().usage("anna").openDecisions()).isZero();
         assertThat(poll.chain.events()).isEmpty();
         poll.then(100).chain.block();
         assertThat(poll.chain.events()).isEmpty();

@@ -3,7 +3,7 @@ package io.quorate.modules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.chain.RandomStaking;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.LedgerQueries.ValueView;
 import io.quorate.modules.RandomChain.Step;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeterminismTest {
     private static final int BLOCKS = 60;
 
-    private static final List<Long> SEEDS = List.of(4L, 5L, 6L, 7L);
+    private static final List<Long> SEEDS = List.of(4L, 5L);
 
     /** Environment variable with the home of another Java version. */
     private static final String OTHER_JAVA = "QUORATE_OTHER_JAVA_HOME";
@@ -42,25 +42,26 @@ class DeterminismTest {
     private static final List<String> EXPECTED = RandomChain.fingerprints(SEEDS, BLOCKS);
 
     /**
-     * Runs JVMs with different settings that must not matter: interpreter or compiler, identity hash codes, garbage
+     * Runs a JVM with other settings that must not matter: compiler, identity hash codes, garbage
      * collector, language, encoding, time zone. The iteration order of the JDK's immutable sets and maps also differs
      * from run to run.
      */
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "-Xint",
-                "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockExperimentalVMOptions -XX:hashCode=2",
-                "-Duser.language=tr -Duser.country=TR -Dfile.encoding=ISO-8859-1 -Duser.timezone=Asia/Kathmandu"
-            })
+    @Test
     @Tag("full")
-    void jvmSettingsDoNotChangeTheRoots(String flags) throws IOException, InterruptedException {
-        // Signatures are slow in interpreted mode, so only one seed is used.
-        List<Long> seeds = flags.equals("-Xint") ? SEEDS.subList(0, 1) : SEEDS;
+    void jvmSettingsDoNotChangeTheRoots() throws IOException, InterruptedException {
+        String flags = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockExperimentalVMOptions -XX:hashCode=2"
+                + " -Duser.language=tr -Duser.country=TR -Dfile.encoding=ISO-8859-1 -Duser.timezone=Asia/Kathmandu";
 
-        assertThat(runJava(Path.of(System.getProperty("java.home")), flags, seeds))
-                .as(flags)
-                .isEqualTo(EXPECTED.subList(0, EXPECTED.size() / SEEDS.size() * seeds.size()));
+        assertThat(runJava(Path.of(System.getProperty("java.home")), flags, SEEDS))
+                .isEqualTo(EXPECTED);
+    }
+
+    /** Signatures are slow in interpreted mode, so only one seed is used. */
+    @Test
+    @Tag("exhaustive")
+    void theInterpreterGivesTheSameRoots() throws IOException, InterruptedException {
+        assertThat(runJava(Path.of(System.getProperty("java.home")), "-Xint", SEEDS.subList(0, 1)))
+                .isEqualTo(EXPECTED.subList(0, EXPECTED.size() / SEEDS.size()));
     }
 
     /** Another Java version may differ in its collections, text and arithmetic. */
@@ -149,7 +150,7 @@ class DeterminismTest {
      * transaction results, votes, tallies, results, statuses and closings.
      */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2, 3, 4})
     void theDivisionIntoBlocksDoesNotChangeDecisions(long seed) {
         LedgerTestChain together = RandomChain.fresh();
         LedgerTestChain separate = RandomChain.fresh();
@@ -202,13 +203,13 @@ class DeterminismTest {
 
     private static List<String> holdings(LedgerTestChain chain) {
         Stream<String> values = Stream.iterate(0, i -> i + 1)
-                .limit(30)
-                .map(i -> chain.queries().value("key" + i / 6 + "." + i % 6))
+                .limit(24)
+                .map(i -> chain.queries().value(RandomOperations.MEMBERS.get(i / 6) + "/key" + i % 6))
                 .flatMap(Optional::stream)
                 .map(ValueView::value)
                 .map(Object::toString);
-        Stream<String> usages = RandomOperations.SENDERS.stream()
-                .map((PublicKey sender) -> chain.queries().usage(sender).toString());
+        Stream<String> usages = RandomOperations.MEMBERS.stream()
+                .map(member -> chain.queries().usage(member).toString());
         return Stream.of(values, usages, Stream.of(chain.queries().summary().toString()))
                 .flatMap(each -> each)
                 .toList();

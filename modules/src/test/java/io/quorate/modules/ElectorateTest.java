@@ -1,11 +1,11 @@
 package io.quorate.modules;
 
 import static io.quorate.modules.LedgerTestChain.ANNA;
-import static io.quorate.modules.LedgerTestChain.BEN;
 import static io.quorate.modules.Poll.listed;
 import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.DecisionRules;
@@ -15,7 +15,6 @@ import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.quorum.QuorumEvents;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.port.Application.Event;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,13 +40,13 @@ class ElectorateTest {
     @Test
     void openDecisionAndAFirstVoteCreateTheSameRules() {
         LedgerTestChain chain = LedgerTestChain.fresh();
-        chain.succeed(ANNA, new OpenDecision("one", DecisionRules.ofFirst(5)));
-        chain.succeed(BEN, new RegisterInstance("b"), new CastVote("b", "two", "v", Optional.of(5)));
+        chain.succeed(ANNA, new OpenDecision("anna/one", DecisionRules.ofFirst(5)));
+        chain.register("anna/b").cast(new CastVote("anna/b", "anna/two", "v", Optional.of(5)));
 
-        assertThat(chain.decision("one").orElseThrow().rules())
-                .isEqualTo(chain.decision("two").orElseThrow().rules());
-        assertThat(chain.decision("one").orElseThrow().opening().opener()).isEqualTo(ANNA);
-        assertThat(chain.decision("one").orElseThrow().votes()).isEmpty();
+        assertThat(chain.decision("anna/one").orElseThrow().rules())
+                .isEqualTo(chain.decision("anna/two").orElseThrow().rules());
+        assertThat(chain.decision("anna/one").orElseThrow().opening().opener()).isEqualTo(ANNA);
+        assertThat(chain.decision("anna/one").orElseThrow().votes()).isEmpty();
     }
 
     @Test
@@ -60,7 +59,7 @@ class ElectorateTest {
         assertThat(poll.vote("c=soup")).isEqualTo(Status.DECIDED);
         assertThat(poll.view().result()).contains("stew");
         assertThat(poll.view().electors())
-                .containsExactly(new Elector("a", 1), new Elector("b", 1), new Elector("c", 1));
+                .containsExactly(new Elector("anna/a", 1), new Elector("anna/b", 1), new Elector("anna/c", 1));
         assertThat(poll.view().rules().isListed()).isTrue();
         assertThat(poll.view().rules().totalInstances()).isEqualTo(3);
     }
@@ -82,7 +81,7 @@ class ElectorateTest {
         Poll poll = Poll.of("a", "b");
 
         assertThat(poll.refusedOpen(OF_THREE)).isEqualTo(FailureCode.NOT_REGISTERED);
-        poll.chain.succeed(ANNA, new RegisterInstance("c"));
+        poll.chain.register("anna/c");
         poll.open(OF_THREE);
     }
 
@@ -91,26 +90,18 @@ class ElectorateTest {
         LedgerTestChain chain = LedgerTestChain.fresh();
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < Electorate.MAX_SIZE; i++) {
-            ids.add("voter-" + i);
+            ids.add("anna/voter-" + i);
         }
-        for (int from = 0; from < ids.size(); from += 250) {
-            chain.succeed(
-                    BEN,
-                    ids.subList(from, from + 250).stream()
-                            .map(RegisterInstance::new)
-                            .toArray(Operation[]::new));
-        }
-        chain.succeed(ANNA, new OpenDecision("t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
+        chain.register(ids);
+        chain.succeed(ANNA, new OpenDecision("anna/t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
         for (int from = 0; from < 501; from += 167) {
-            chain.succeed(
-                    BEN,
-                    ids.subList(from, from + 167).stream()
-                            .map(id -> new CastVote(id, "t", "v", Optional.of(1000)))
-                            .toArray(Operation[]::new));
+            chain.cast(ids.subList(from, from + 167).stream()
+                    .map(id -> new CastVote(id, "anna/t", "v", Optional.of(1000)))
+                    .toArray(Operation[]::new));
         }
-        assertThat(chain.decision("t").orElseThrow().result()).contains("v");
-        assertThat(chain.decision("t").orElseThrow().votes()).hasSize(501);
-        assertThat(chain.decision("t").orElseThrow().electors()).hasSize(1000);
+        assertThat(chain.decision("anna/t").orElseThrow().result()).contains("v");
+        assertThat(chain.decision("anna/t").orElseThrow().votes()).hasSize(501);
+        assertThat(chain.decision("anna/t").orElseThrow().electors()).hasSize(1000);
     }
 
     @Test
@@ -136,31 +127,31 @@ class ElectorateTest {
     void aVoteWithATotalOtherThanTheLengthOfTheListIsAMismatch() {
         Poll poll = Poll.of("a", "b", "c").open(OF_THREE);
 
-        assertThat(poll.chain.fail(BEN, new CastVote("a", Poll.TOPIC, "soup", Optional.of(4))))
+        assertThat(poll.chain.refused(new CastVote("anna/a", Poll.TOPIC, "soup", Optional.of(4))))
                 .isEqualTo(FailureCode.RULES_MISMATCH);
-        poll.chain.succeed(BEN, new CastVote("a", Poll.TOPIC, "soup", Optional.of(3)));
+        poll.chain.cast(new CastVote("anna/a", Poll.TOPIC, "soup", Optional.of(3)));
         poll.vote("b=soup");
     }
 
     @Test
     void theOpenerIsChargedForADecisionUntilItCloses() {
         Poll poll = new Poll(
-                new LedgerTestChain(new LedgerTerms(10, 1, 1, 1_000, LedgerTerms.DEFAULT.retention(), List.of())),
+                new LedgerTestChain(new LedgerTerms(1, 1, 2_000, LedgerTerms.DEFAULT.retention(), List.of())),
                 "a",
                 "b",
                 "c");
         poll.open(OF_THREE);
-        long listed = 3 * (1 + 8 + 48);
+        long listed = 3 * ("anna/a".length() + 8 + 48);
 
-        assertThat(poll.chain.queries().usage(ANNA).openDecisions()).isEqualTo(1);
-        assertThat(poll.chain.queries().usage(ANNA).bytes()).isEqualTo(128 + Poll.TOPIC.length() + listed);
-        assertThat(poll.chain.fail(ANNA, new OpenDecision("dinner", OF_THREE)))
+        assertThat(poll.chain.queries().usage("anna").openDecisions()).isEqualTo(1);
+        assertThat(poll.chain.queries().usage("anna").bytes()).isEqualTo(128 + Poll.TOPIC.length() + listed);
+        assertThat(poll.chain.fail(ANNA, new OpenDecision("anna/dinner", OF_THREE)))
                 .isEqualTo(FailureCode.TOO_MANY_OPEN_DECISIONS);
         poll.vote("a=x b=x");
-        assertThat(poll.chain.queries().usage(ANNA).openDecisions()).isZero();
-        poll.chain.succeed(ANNA, new OpenDecision("dinner", DecisionRules.ofFirst(1)));
-        poll.chain.succeed(BEN, new CastVote("c", "dinner", "x", Optional.empty()));
-        assertThat(poll.chain.queries().usage(ANNA).openDecisions())
+        assertThat(poll.chain.queries().usage("anna").openDecisions()).isZero();
+        poll.chain.succeed(ANNA, new OpenDecision("anna/dinner", DecisionRules.ofFirst(1)));
+        poll.chain.cast(new CastVote("anna/c", "anna/dinner", "x", Optional.empty()));
+        assertThat(poll.chain.queries().usage("anna").openDecisions())
                 .as("a decision of one instance counted as open until the vote closed it")
                 .isZero();
     }
@@ -172,7 +163,7 @@ class ElectorateTest {
         assertThat(poll.chain.events(QuorumEvents.DECISION_OPENED))
                 .containsExactly(new Event(
                         QuorumEvents.DECISION_OPENED,
-                        new TreeMap<>(
-                                Map.of("decision", "lunch", "opener", ANNA.toHex(), "quorum", "2", "voteCount", "0"))));
+                        new TreeMap<>(Map.of(
+                                "decision", "anna/lunch", "opener", ANNA.toHex(), "quorum", "2", "voteCount", "0"))));
     }
 }

@@ -2,13 +2,15 @@ package io.quorate.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.FailureCode;
+import io.quorate.chain.GoldenFiles;
+import io.quorate.chain.MemberChain;
 import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.quorum.QuorumFailures;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -32,6 +34,7 @@ class FailureTest {
     @Test
     void codesAndVariantsStayTheSame() {
         GoldenFiles.check(
+                getClass(),
                 "failures.txt",
                 Ledger.SCHEMAS.all().stream()
                         .flatMap(schema -> schema.failures().stream()
@@ -53,7 +56,7 @@ class FailureTest {
         TransactionResult result = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
 
         assertThat(Ledger.SCHEMAS.message((TransactionResult.Failed) result))
-                .isEqualTo("instance web-1 is not registered");
+                .isEqualTo("instance anna/web-1 is not registered");
         assertThat(new String(result.toBytes(), StandardCharsets.ISO_8859_1))
                 .endsWith("web-1")
                 .doesNotContain("instance");
@@ -119,8 +122,8 @@ class FailureTest {
         LedgerTestChain chain = LedgerTestChain.fresh();
         assertThat(chain.fail(
                         LedgerTestChain.ANNA,
-                        new RegisterInstance("i"),
-                        new SubmitEvidence(StakingChain.of(1, 1).equivocation("b", new Epoch(1), 4))))
+                        Poll.cast("i", "v"),
+                        new SubmitEvidence(MemberChain.of(1, 1).equivocation("b", new Epoch(1), 4))))
                 .isEqualTo(FailureCode.MALFORMED_OPERATION);
     }
 }

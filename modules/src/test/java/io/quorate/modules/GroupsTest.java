@@ -3,6 +3,7 @@ package io.quorate.modules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.chain.FailureCode;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.DecisionRules;
@@ -27,8 +28,9 @@ class GroupsTest {
     }
 
     private static DecisionRules rules(BallotRule ballot, int required, int perGroup, String... groups) {
-        List<List<String>> all =
-                List.of(groups).stream().map(ids -> List.of(ids.split(" ", -1))).toList();
+        List<List<String>> all = List.of(groups).stream()
+                .map(ids -> Poll.ids(ids.split(" ", -1)))
+                .toList();
         return new DecisionRules(
                 new Electorate.Grouped(all, required, perGroup), QuorumKind.GROUPS, Weighting.EQUAL, ballot);
     }
@@ -73,7 +75,8 @@ class GroupsTest {
         poll.open(rules);
 
         assertThat(poll.view().electors())
-                .containsExactly(new Elector("a1", 1, 1), new Elector("a2", 1, 1), new Elector("b1", 1, 2));
+                .containsExactly(
+                        new Elector("anna/a1", 1, 1), new Elector("anna/a2", 1, 1), new Elector("anna/b1", 1, 2));
         assertThat(poll.view().rules().required()).isEqualTo(2);
         assertThat(poll.refusedOpen(rules(2, 1, "b1", "a1 a2"))).isEqualTo(FailureCode.ALREADY_OPENED);
         for (DecisionRules other : List.of(rules(1, 1, "b1", "a1 a2"), rules(2, 1, "a1", "a2 b1"))) {
@@ -123,8 +126,8 @@ class GroupsTest {
         byte[] sorted = new OpenDecision("t", rules(1, 1, "a", "b")).encode();
         assertThat(new OpenDecision("t", rules(1, 1, "b", "a")).encode()).isEqualTo(sorted);
         byte[] swapped = sorted.clone();
-        int first = new String(sorted, StandardCharsets.ISO_8859_1).indexOf('a');
-        int second = new String(sorted, StandardCharsets.ISO_8859_1).indexOf('b');
+        int first = new String(sorted, StandardCharsets.ISO_8859_1).indexOf("/a") + 1;
+        int second = new String(sorted, StandardCharsets.ISO_8859_1).indexOf("/b") + 1;
         swapped[first] = 'b';
         swapped[second] = 'a';
 

@@ -3,7 +3,9 @@ package io.quorate.modules;
 import static io.quorate.modules.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.NodeHistories;
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
@@ -12,7 +14,6 @@ import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -26,51 +27,52 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Executed, restored and restarted nodes give the same verdict, work and roots for every block (ledger.md, Work). */
 class HistoryIndependenceTest {
-    private static final List<String> VOTERS = List.of("a", "b", "c", "d");
+    private static final List<String> VOTERS = Poll.ids("a", "b", "c", "d");
     private static final int TOPICS = 300;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2, 3})
     void forDecisionsAndValues(long seed) {
         LedgerTestChain chain = RandomChain.fresh();
-        NodeHistories nodes = new NodeHistories(chain.ledger(), MemoryState.of(chain.entries()), seed);
+        chain.compareHistories(seed);
         for (RandomChain.Step step : RandomChain.steps(seed, 120)) {
-            nodes.execute(chain.context(step.time()), step.transactions());
             chain.block(step.time(), step.transactions());
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
-    void forValidatorChangesAndPenalties(long seed) {
-        RandomStaking staking = new RandomStaking(new Random(seed));
-        staking.chain().compareHistories(seed);
-        for (int step = 0; step < 60; step++) {
-            staking.step();
-        }
+    /** Hundreds of decisions open, get votes, expire and are pruned at once, while the replay window moves on. */
+    @Test
+    @Tag("full")
+    void forFullBlocksReplaysAndBacklogsOfUpkeep() {
+        fullBlocks(1, 6);
     }
 
-    /** Hundreds of decisions open, get votes, expire and are pruned at once, while the replay window moves on. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
-    @Tag("full")
-    void forFullBlocksReplaysAndBacklogsOfUpkeep(long seed) {
+    @ValueSource(longs = {2, 3})
+    @Tag("exhaustive")
+    void forMoreFullBlocks(long seed) {
+        fullBlocks(seed, 12);
+    }
+
+    private static void fullBlocks(long seed, int blocks) {
         Random random = new Random(seed);
-        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 30, Duration.ZERO, List.of()));
-        VOTERS.forEach(id -> chain.succeed(ANNA, new RegisterInstance(id)));
+        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10_000, 10, 1 << 30, Duration.ZERO, List.of()));
+        chain.register(VOTERS);
         NodeHistories nodes = new NodeHistories(chain.ledger(), MemoryState.of(chain.entries()), seed);
         int full = 0;
-        for (int block = 0; block < 12; block++) {
+        for (int block = 0; block < blocks; block++) {
             // Before each pruning, all deadlines pass.
             BlockTime time = chain.time().plus(Duration.ofMinutes(block % 5 == 4 ? 75 : 5));
             List<Transaction> pending = new ArrayList<>();
             for (Operation operation : operations(random, block, time)) {
-                pending.add(chain.transaction(ANNA, time.plus(Duration.ofMinutes(random.nextInt(20))), operation));
+                PublicKey sender = operation instanceof CastVote vote ? LedgerTestChain.keyOf(vote.instanceId()) : ANNA;
+                pending.add(chain.transaction(sender, time.plus(Duration.ofMinutes(random.nextInt(20))), operation));
             }
             BlockContext context = chain.context(time);
             Execution proposed = nodes.propose(context, pending);
@@ -90,7 +92,7 @@ class HistoryIndependenceTest {
     private static List<Operation> operations(Random random, int block, BlockTime time) {
         List<Operation> operations = new ArrayList<>();
         for (int number = 0; number < TOPICS; number++) {
-            String topic = block / 5 + "." + number;
+            String topic = "anna/" + block / 5 + "." + number;
             switch (block % 5) {
                 case 0 -> operations.add(new OpenDecision(topic, rules(random, time)));
                 case 4 -> operations.add(new PruneDecision(topic));

@@ -1,5 +1,6 @@
 package io.quorate.modules;
 
+import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.TopicModel.Act;
@@ -13,7 +14,6 @@ import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.modules.values.KvOperation.DeleteValue;
 import io.quorate.modules.values.KvOperation.Expected;
@@ -34,10 +34,9 @@ import java.util.stream.Stream;
 
 /**
  * A simple and slow reference implementation of ledger.md with plain maps and lists. For each operation it collects all
- * failure codes that apply and returns the first in their order.
+ * failure codes that apply and returns the first in their order. The chain is one for development. A sender is the name of an instance for its key, or of a member for its operator key.
  */
 final class LedgerModel {
-    final Map<String, PublicKey> instances = new TreeMap<>();
     /** In the order they were opened. */
     final Map<String, TopicModel> topics = new LinkedHashMap<>();
 
@@ -46,20 +45,19 @@ final class LedgerModel {
     final List<String> closings = new ArrayList<>();
 
     private final LedgerTerms limits;
-    private final Map<PublicKey, Long> stakes;
+    private final Map<String, Long> stakes;
     private BlockTime now;
 
-    LedgerModel(LedgerTerms limits, Map<PublicKey, Long> stakes, BlockTime now) {
+    LedgerModel(LedgerTerms limits, Map<String, Long> stakes, BlockTime now) {
         this.limits = limits;
         this.stakes = stakes;
         this.now = now;
     }
 
-    record Entry(PublicKey owner, Bytes value) {}
+    record Entry(String owner, Bytes value) {}
 
     LedgerModel copy() {
         LedgerModel copy = new LedgerModel(limits, stakes, now);
-        copy.instances.putAll(instances);
         copy.topics.putAll(topics);
         copy.values.putAll(values);
         copy.closings.addAll(closings);
@@ -92,11 +90,9 @@ final class LedgerModel {
      * Applies an operation, or returns the failure code. After a failure the model is inconsistent and must be
      * discarded.
      */
-    Optional<FailureCode> apply(PublicKey sender, Operation operation) {
+    Optional<FailureCode> apply(String sender, Operation operation) {
         EnumSet<FailureCode> codes = EnumSet.noneOf(FailureCode.class);
-        if (operation instanceof RegisterInstance register) {
-            register(sender, register, codes);
-        } else if (operation instanceof CastVote vote) {
+        if (operation instanceof CastVote vote) {
             vote(sender, vote, codes);
         } else if (operation instanceof OpenDecision open) {
             open(sender, open, codes);
@@ -112,41 +108,49 @@ final class LedgerModel {
             delete(sender, (DeleteValue) operation, codes);
         }
         if (codes.isEmpty()) {
-            overLimit(sender, codes);
+            overLimit(member(sender), codes);
         }
         return codes.stream().findFirst();
     }
 
-    private void register(PublicKey sender, RegisterInstance register, EnumSet<FailureCode> codes) {
-        PublicKey key = instances.putIfAbsent(register.instanceId(), sender);
-        if (key != null && !key.equals(sender)) {
-            codes.add(FailureCode.INSTANCE_TAKEN);
-        }
+    /** The member of a sender, an instance, a topic or a key of the store. */
+    static String member(String name) {
+        return name.split("/", -1)[0];
     }
 
-    private void owner(PublicKey sender, String instance, EnumSet<FailureCode> codes) {
-        Optional<PublicKey> key = Optional.ofNullable(instances.get(instance));
-        if (key.isEmpty()) {
+    static boolean isShared(String topic) {
+        return !topic.contains("/");
+    }
+
+    private static boolean mayOpen(String sender, String topic) {
+        return isShared(topic) || member(topic).equals(member(sender));
+    }
+
+    private static void owner(String sender, String instance, EnumSet<FailureCode> codes) {
+        if (!RandomOperations.REGISTERED.contains(instance)) {
             codes.add(FailureCode.NOT_REGISTERED);
-        } else if (!key.get().equals(sender)) {
+        } else if (!instance.equals(sender)) {
             codes.add(FailureCode.NOT_OWNER);
         }
     }
 
-    private void vote(PublicKey sender, CastVote vote, EnumSet<FailureCode> codes) {
+    private void vote(String sender, CastVote vote, EnumSet<FailureCode> codes) {
         owner(sender, vote.instanceId(), codes);
         int total = vote.totalInstances().orElse(3);
         if (total < 1 || total > 1000) {
             codes.add(FailureCode.INVALID_TOTAL);
         }
         Optional<TopicModel> known = Optional.ofNullable(topics.get(vote.decision()));
+        if (known.isEmpty() && !mayOpen(sender, vote.decision())) {
+            codes.add(FailureCode.NO_SUCH_DECISION);
+        }
         known.ifPresent(topic -> {
             boolean otherTotal = vote.totalInstances().isPresent()
                     && total != topic.rules().electorate().size();
             if (otherTotal || topic.secret()) {
                 codes.add(FailureCode.RULES_MISMATCH);
             }
-            mayAct(topic, vote.instanceId(), codes);
+            mayAct(vote.decision(), vote.instanceId(), codes);
         });
         if (codes.isEmpty()) {
             TopicModel topic = known.orElseGet(() -> TopicModel.opened(sender, DecisionRules.ofFirst(total), Map.of()));
@@ -157,11 +161,12 @@ final class LedgerModel {
         }
     }
 
-    private void mayAct(TopicModel topic, String instance, EnumSet<FailureCode> codes) {
+    private void mayAct(String name, String instance, EnumSet<FailureCode> codes) {
+        TopicModel topic = topic(name);
         if (topic.status(now).isClosed()) {
             codes.add(FailureCode.DECISION_CLOSED);
         }
-        if (!topic.mayVote(instance)) {
+        if (!topic.mayVote(name, instance)) {
             codes.add(FailureCode.NOT_IN_ELECTORATE);
         }
         if (topic.actOf(instance).isPresent()) {
@@ -169,14 +174,16 @@ final class LedgerModel {
         }
     }
 
-    private void open(PublicKey sender, OpenDecision open, EnumSet<FailureCode> codes) {
+    private void open(String sender, OpenDecision open, EnumSet<FailureCode> codes) {
         DecisionRules rules = open.rules();
+        if (!mayOpen(sender, open.decision())) {
+            codes.add(FailureCode.NOT_OWNER);
+        }
         Map<String, BigInteger> weights = new TreeMap<>();
         if (!(rules.electorate() instanceof Electorate.Open)) {
             for (String instance : rules.electorate().instances()) {
-                Optional<PublicKey> key = Optional.ofNullable(instances.get(instance));
-                if (key.isPresent()) {
-                    weights.put(instance, weight(rules.weighting(), key.get()));
+                if (RandomOperations.REGISTERED.contains(instance)) {
+                    weights.put(instance, weight(rules.weighting(), instance));
                 } else {
                     codes.add(FailureCode.NOT_REGISTERED);
                 }
@@ -188,7 +195,11 @@ final class LedgerModel {
                 codes.add(FailureCode.NO_WEIGHT);
             }
             if (rules.weighting() != Weighting.EQUAL
-                    && weighted.stream().map(instances::get).distinct().count() < weighted.size()) {
+                    && weighted.stream()
+                                    .map(instance -> stakes.containsKey(member(instance)) ? member(instance) : instance)
+                                    .distinct()
+                                    .count()
+                            < weighted.size()) {
                 codes.add(FailureCode.SHARED_WEIGHT);
             }
         }
@@ -212,21 +223,22 @@ final class LedgerModel {
         }
     }
 
-    private BigInteger weight(Weighting weighting, PublicKey key) {
-        Optional<Long> stake = Optional.ofNullable(stakes.get(key));
+    private BigInteger weight(Weighting weighting, String instance) {
+        Optional<Long> stake = Optional.ofNullable(stakes.get(member(instance)));
         return BigInteger.valueOf(
                 switch (weighting) {
                     case EQUAL -> 1;
                     case STAKE, EFFECTIVE ->
-                        stake.orElse(granted(key)); // all validators have full reputation and age 0
+                        stake.orElse(granted(
+                                LedgerTestChain.keyOf(instance))); // all validators have full reputation and age 0
                 });
     }
 
-    private void commit(PublicKey sender, CommitBallot commit, EnumSet<FailureCode> codes) {
+    private void commit(String sender, CommitBallot commit, EnumSet<FailureCode> codes) {
         owner(sender, commit.instanceId(), codes);
         Optional<TopicModel> known = secretTopic(commit.decision(), codes);
         known.ifPresent(topic -> {
-            mayAct(topic, commit.instanceId(), codes);
+            mayAct(commit.decision(), commit.instanceId(), codes);
             if (topic.status(now) != Status.COMMITTING) {
                 codes.add(FailureCode.TOO_LATE);
             }
@@ -243,7 +255,7 @@ final class LedgerModel {
         }
     }
 
-    private void reveal(PublicKey sender, RevealBallot reveal, EnumSet<FailureCode> codes) {
+    private void reveal(String sender, RevealBallot reveal, EnumSet<FailureCode> codes) {
         owner(sender, reveal.instanceId(), codes);
         Optional<TopicModel> known = secretTopic(reveal.decision(), codes);
         known.ifPresent(topic -> {
@@ -263,7 +275,7 @@ final class LedgerModel {
                 if (!act.get()
                         .commitment()
                         .equals(Optional.of(Commitment.of(
-                                LedgerTestChain.CHAIN,
+                                LedgerTestChain.ID,
                                 reveal.decision(),
                                 reveal.instanceId(),
                                 reveal.value(),
@@ -291,14 +303,17 @@ final class LedgerModel {
         return known;
     }
 
-    private void prune(PublicKey sender, PruneDecision prune, EnumSet<FailureCode> codes) {
+    private void prune(String sender, PruneDecision prune, EnumSet<FailureCode> codes) {
         Optional<TopicModel> known = Optional.ofNullable(topics.get(prune.decision()));
         if (known.isEmpty()) {
             codes.add(FailureCode.NO_SUCH_DECISION);
             return;
         }
         TopicModel topic = known.get();
-        if (!topic.opener().equals(sender)) {
+        boolean mayPrune = isShared(prune.decision())
+                ? sender.equals(topic.opener()) || sender.equals(member(topic.opener()))
+                : mayOpen(sender, prune.decision());
+        if (!mayPrune) {
             codes.add(FailureCode.NOT_OWNER);
         }
         if (topic.pruned()) {
@@ -316,9 +331,9 @@ final class LedgerModel {
         topics.put(prune.decision(), topic(prune.decision()).withoutVotes().forgotten());
     }
 
-    private void put(PublicKey sender, PutValue put, EnumSet<FailureCode> codes) {
+    private void put(String sender, PutValue put, EnumSet<FailureCode> codes) {
         Optional<Entry> before = Optional.ofNullable(values.get(put.key()));
-        if (before.filter(entry -> !entry.owner().equals(sender)).isPresent()) {
+        if (!member(put.key()).equals(member(sender))) {
             codes.add(FailureCode.NOT_OWNER);
         }
         Optional<Expected> found = Optional.of(before.<Expected>map(entry -> new Expected.Present(entry.value()))
@@ -326,17 +341,17 @@ final class LedgerModel {
         if (put.expected().isPresent() && !put.expected().equals(found)) {
             codes.add(FailureCode.VALUE_MISMATCH);
         }
-        values.put(put.key(), new Entry(sender, put.value()));
+        values.put(put.key(), new Entry(member(sender), put.value()));
     }
 
-    private void delete(PublicKey sender, DeleteValue delete, EnumSet<FailureCode> codes) {
+    private void delete(String sender, DeleteValue delete, EnumSet<FailureCode> codes) {
         Optional<Entry> before = Optional.ofNullable(values.remove(delete.key()));
+        if (!member(delete.key()).equals(member(sender))) {
+            codes.add(FailureCode.NOT_OWNER);
+        }
         if (before.isEmpty()) {
             codes.add(FailureCode.NO_SUCH_KEY);
             return;
-        }
-        if (!before.get().owner().equals(sender)) {
-            codes.add(FailureCode.NOT_OWNER);
         }
         if (delete.expected().isPresent()
                 && !delete.expected().get().equals(before.get().value())) {
@@ -344,29 +359,22 @@ final class LedgerModel {
         }
     }
 
-    private void overLimit(PublicKey sender, EnumSet<FailureCode> codes) {
-        if (instances(sender) > limits.instances()) {
-            codes.add(FailureCode.TOO_MANY_INSTANCES);
-        }
-        if (openDecisions(sender) > limits.openDecisions()) {
+    private void overLimit(String member, EnumSet<FailureCode> codes) {
+        if (openDecisions(member) > limits.openDecisions()) {
             codes.add(FailureCode.TOO_MANY_OPEN_DECISIONS);
         }
-        if (keys(sender) > limits.keys()) {
+        if (keys(member) > limits.keys()) {
             codes.add(FailureCode.TOO_MANY_KEYS);
         }
-        if (Math.max(valueBytes(sender), bytes(sender) - valueBytes(sender)) > limits.bytes()) {
+        if (Math.max(valueBytes(member), bytes(member) - valueBytes(member)) > limits.bytes()) {
             codes.add(FailureCode.STATE_QUOTA_EXCEEDED);
         }
     }
 
-    long instances(PublicKey sender) {
-        return instances.values().stream().filter(sender::equals).count();
-    }
-
-    long openDecisions(PublicKey sender) {
+    long openDecisions(String member) {
         return topics.values().stream()
-                .filter(topic ->
-                        topic.opener().equals(sender) && !topic.status(now).isClosed())
+                .filter(topic -> member(topic.opener()).equals(member)
+                        && !topic.status(now).isClosed())
                 .count();
     }
 
@@ -376,20 +384,17 @@ final class LedgerModel {
                 .count();
     }
 
-    long keys(PublicKey sender) {
+    long keys(String member) {
         return values.values().stream()
-                .filter(entry -> entry.owner().equals(sender))
+                .filter(entry -> entry.owner().equals(member))
                 .count();
     }
 
-    long bytes(PublicKey sender) {
+    long bytes(String member) {
         long bytes = 0;
-        for (Map.Entry<String, PublicKey> instance : instances.entrySet()) {
-            bytes += instance.getValue().equals(sender) ? utf8(instance.getKey()) + sender.length() : 0;
-        }
         for (Map.Entry<String, TopicModel> entry : topics.entrySet()) {
             TopicModel topic = entry.getValue();
-            if (topic.opener().equals(sender)) {
+            if (member(topic.opener()).equals(member)) {
                 bytes += utf8(entry.getKey()) + 128;
                 if (!topic.dropped()) {
                     bytes += topic.weights().keySet().stream()
@@ -399,10 +404,12 @@ final class LedgerModel {
             }
             if (topic.dropped() && topic.status(now) == Status.DECIDED) {
                 Act winning = topic.winning();
-                bytes += winning.sender().equals(sender) ? utf8(winning.value().orElseThrow()) : 0;
+                bytes += member(winning.sender()).equals(member)
+                        ? utf8(winning.value().orElseThrow())
+                        : 0;
             }
             for (Act act : topic.dropped() ? List.<Act>of() : topic.acts()) {
-                if (act.sender().equals(sender)) {
+                if (member(act.sender()).equals(member)) {
                     bytes += utf8(act.instance())
                             + 64
                             + (act.commitment().isPresent() ? 32 : 0)
@@ -411,7 +418,7 @@ final class LedgerModel {
             }
         }
         for (Map.Entry<String, Entry> value : values.entrySet()) {
-            bytes += value.getValue().owner().equals(sender)
+            bytes += value.getValue().owner().equals(member)
                     ? utf8(value.getKey()) + value.getValue().value().length()
                     : 0;
         }
@@ -431,9 +438,9 @@ final class LedgerModel {
     }
 
     /** The part of the bytes that counts against the quota of the key-value store. */
-    private long valueBytes(PublicKey sender) {
+    private long valueBytes(String member) {
         return values.entrySet().stream()
-                .filter(each -> each.getValue().owner().equals(sender))
+                .filter(each -> each.getValue().owner().equals(member))
                 .mapToLong(
                         each -> each.getKey().length() + each.getValue().value().length())
                 .sum();

@@ -2,10 +2,9 @@ package io.quorate.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.LedgerQueries.DecisionView;
-import io.quorate.modules.LedgerQueries.InstanceView;
 import io.quorate.modules.TopicModel.Act;
 import io.quorate.modules.ballots.SealedBallot;
 import io.quorate.modules.decisions.Decision.Closing;
@@ -25,33 +24,27 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random transactions have the same results in the ledger and in the reference model. */
 class LedgerModelTest {
-    private static final int SEQUENCES = 200;
+    /** The number of chains. The profile exhaustive runs thousands. */
+    private static final int SEQUENCES = Boolean.getBoolean("samples.large") ? 2_000 : 250;
+
     private static final int BLOCKS = 24;
     private static final int BLOCKS_PER_ERA = 12;
-    private static final List<PublicKey> SENDERS = RandomOperations.SENDERS;
     private static final LedgerTerms LIMITS = new LedgerTerms(
-            3, 2, 2, 900, Duration.ofSeconds(4), List.of(new LedgerTerms.Weight(LedgerTestChain.ANNA, 1L << 60)));
+            2,
+            2,
+            900,
+            Duration.ofSeconds(4),
+            List.of(new LedgerTerms.Weight(LedgerTestChain.keyOf("anna/i0"), 1L << 60)));
 
     private final Map<FailureCode, Integer> failures = new EnumMap<>(FailureCode.class);
     private final Map<Status, Integer> ends = new EnumMap<>(Status.class);
 
-    /** Runs thousands of short chains. */
-    @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
-    void theLedgerBehavesLikeTheModel(long batch) {
-        for (long seed = batch * SEQUENCES; seed < (batch + 1) * SEQUENCES; seed++) {
-            run(seed);
-        }
-    }
-
     @Test
-    void randomTransactionsCoverAllFailureCodesAndAllStatuses() {
-        for (long seed = 1_000_000; seed < 1_000_000 + SEQUENCES; seed++) {
+    void theLedgerBehavesLikeTheModelAndEveryFailureAndStatusOccurs() {
+        for (long seed = 0; seed < SEQUENCES; seed++) {
             run(seed);
         }
         // StakingModelTest covers the codes of validators' operations.
@@ -68,9 +61,9 @@ class LedgerModelTest {
         // Tiny, uneven and maximum stakes.
         long[] stakes = List.of(new long[] {1, 1, 1}, new long[] {10, 3, 1}, new long[] {1L << 60, (1L << 60) - 9, 9})
                 .get(random.nextInt(3));
-        LedgerTestChain chain = new LedgerTestChain(LIMITS, stakes[0], stakes[1], stakes[2]);
-        LedgerModel model =
-                new LedgerModel(LIMITS, Map.of(SENDERS.get(0), stakes[0], SENDERS.get(1), stakes[1]), chain.time());
+        LedgerTestChain chain = LedgerTestChain.development(LIMITS, stakes[0], stakes[1], stakes[2])
+                .register(RandomOperations.REGISTERED);
+        LedgerModel model = new LedgerModel(LIMITS, Map.of("alice", stakes[0], "bob", stakes[1]), chain.time());
         RandomOperations operations = new RandomOperations(random);
         for (int block = 0; block < BLOCKS; block++) {
             String where = "seed " + seed + ", block " + block;
@@ -78,16 +71,11 @@ class LedgerModelTest {
             model.block(time);
             List<Transaction> transactions = new ArrayList<>();
             List<Expectation> expectations = new ArrayList<>();
-            for (int i = block == 0 ? SENDERS.size() : 1 + random.nextInt(5); i > 0; i--) {
-                int who = block == 0 ? i - 1 : random.nextInt(SENDERS.size());
-                List<Operation> next =
-                        block == 0 ? operations.registrations(who) : operations.next(who, block / BLOCKS_PER_ERA, time);
-                if (next.isEmpty()) {
-                    continue;
-                }
-                transactions.add(chain.transaction(SENDERS.get(who), next.toArray(Operation[]::new)));
+            for (int i = 1 + random.nextInt(5); i > 0; i--) {
+                RandomOperations.Batch next = operations.next(block / BLOCKS_PER_ERA, time);
+                transactions.add(next.transaction(chain, time));
                 LedgerModel after = model.copy();
-                Expectation expectation = expect(after, SENDERS.get(who), next);
+                Expectation expectation = expect(after, next.sender(), next.operations());
                 expectations.add(expectation);
                 model = expectation.failure().isEmpty() ? after : model;
             }
@@ -105,7 +93,7 @@ class LedgerModelTest {
 
     private record Expectation(int operation, Optional<FailureCode> failure) {}
 
-    private Expectation expect(LedgerModel model, PublicKey sender, List<Operation> operations) {
+    private Expectation expect(LedgerModel model, String sender, List<Operation> operations) {
         for (int i = 0; i < operations.size(); i++) {
             Optional<FailureCode> failure = model.apply(sender, operations.get(i));
             if (failure.isPresent()) {
@@ -127,13 +115,9 @@ class LedgerModelTest {
         LedgerQueries queries = chain.queries();
         Facts real = new Facts();
         Facts expected = new Facts();
-        model.instances.forEach((id, key) -> {
-            real.add(queries.instance(id).map(InstanceView::publicKey));
-            expected.add(Optional.of(key));
-        });
         model.values.forEach((key, entry) -> {
-            real.add(queries.value(key).map(view -> new LedgerModel.Entry(view.owner(), view.value())));
-            expected.add(Optional.of(entry));
+            real.add(queries.value(key).map(LedgerQueries.ValueView::value));
+            expected.add(Optional.of(entry.value()));
         });
         model.topics.forEach((name, topic) -> {
             for (int seconds : new int[] {0, 5}) {
@@ -145,13 +129,13 @@ class LedgerModelTest {
                 describe(topic, now, expected);
             }
         });
-        for (PublicKey sender : SENDERS) {
-            real.add(queries.usage(sender));
-            expected.add(new Usage(
-                    model.instances(sender), model.openDecisions(sender), model.keys(sender), model.bytes(sender)));
+        for (String member : RandomOperations.MEMBERS) {
+            real.add(queries.usage(member));
+            expected.add(new Usage(model.openDecisions(member), model.keys(member), model.bytes(member)));
         }
         real.add(queries.summary());
-        expected.add(new Summary(model.topics.size(), model.decided(), model.instances.size(), model.values.size()));
+        expected.add(new Summary(
+                model.topics.size(), model.decided(), RandomOperations.REGISTERED.size(), model.values.size()));
         real.add(chain.events().stream()
                 .filter(event -> event.name().equals(QuorumEvents.DECISION_MADE)
                         || event.name().equals(QuorumEvents.DECISION_CLOSED))

@@ -10,7 +10,6 @@ import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.modules.LedgerQueries.DecisionSummary;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.values.KvOperation.PutValue;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.VotingPower;
@@ -23,13 +22,15 @@ class LedgerQueriesTest {
     @Test
     void genesisCreatesTheValidatorsAccounts() {
         ValidatorAccount bob = new ChainQueries(chain.state())
-                .validator(LedgerTestChain.key("bob account"))
+                .validator(LedgerTestChain.account("bob"))
                 .orElseThrow();
         assertThat(bob.name()).isEqualTo("bob");
-        assertThat(bob.keys().map(ValidatorAccount.Keys::current)).contains(LedgerTestChain.key("bob votes"));
+        assertThat(bob.keys().map(ValidatorAccount.Keys::current))
+                .contains(LedgerTestChain.votes("bob").publicKey());
         assertThat(bob.stake()).isEqualTo(new VotingPower(10));
         assertThat(bob.status()).isEqualTo(ValidatorStatus.ACTIVE);
-        assertThat(new ChainQueries(chain.state()).validatorOf(LedgerTestChain.key("bob votes")))
+        assertThat(new ChainQueries(chain.state())
+                        .validatorOf(LedgerTestChain.votes("bob").publicKey()))
                 .contains(bob);
         assertThat(new ChainQueries(chain.state()).validator(ANNA)).isEmpty();
         assertThat(chain.queries().summary()).isEqualTo(Summary.EMPTY);
@@ -37,14 +38,14 @@ class LedgerQueriesTest {
 
     @Test
     void decisionsAreListedInPagesFromTheLatest() {
-        chain.succeed(ANNA, new RegisterInstance("i"));
+        chain.register("anna/i");
         for (int i = 0; i < 150; i++) {
-            chain.succeed(ANNA, new CastVote("i", "t" + i, "yes", Optional.of(i % 2 + 1)));
+            chain.cast(new CastVote("anna/i", "anna/t" + i, "yes", Optional.of(i % 2 + 1)));
         }
 
         assertThat(chain.queries().latestDecisions(chain.time(), 0, 3))
                 .extracting(DecisionSummary::topic)
-                .containsExactly("t149", "t148", "t147");
+                .containsExactly("anna/t149", "anna/t148", "anna/t147");
         assertThat(chain.queries().latestDecisions(chain.time(), 148, 10))
                 .extracting(DecisionSummary::status)
                 .containsExactly(Decision.Status.OPEN, Decision.Status.DECIDED);
@@ -60,34 +61,31 @@ class LedgerQueriesTest {
     void aMalformedNameIsNotFound() {
         assertThat(chain.decision("")).isEmpty();
         assertThat(chain.decision("\uD83D")).isEmpty();
-        assertThat(chain.queries().instance("a b")).isEmpty();
-        assertThat(chain.queries().value("k".repeat(5000))).isEmpty();
+
+        assertThat(chain.queries().value("anna/k".repeat(5000))).isEmpty();
     }
 
     @Test
     void queriedEntriesAreProvenByTheStateRoot() {
-        chain.succeed(
-                ANNA,
-                new RegisterInstance("i"),
-                new CastVote("i", "lunch", "soup", Optional.of(1)),
-                new PutValue("k", Bytes.ofText("v"), Optional.empty()));
+        chain.register("anna/i")
+                .succeed(
+                        LedgerTestChain.keyOf("anna/i"),
+                        new CastVote("anna/i", "anna/lunch", "soup", Optional.of(1)),
+                        new PutValue("anna/k", Bytes.ofText("v"), Optional.empty()));
 
-        byte[] decision = chain.entries().get(LedgerQueries.decisionKey("lunch"));
+        byte[] decision = chain.entries().get(LedgerQueries.decisionKey("anna/lunch"));
         assertThat(Decision.fromBytes(decision).result(chain.time())).contains("soup");
         assertThat(chain.state()
-                        .prove(LedgerQueries.decisionKey("lunch"))
+                        .prove(LedgerQueries.decisionKey("anna/lunch"))
                         .includes(
-                                chain.root(), LedgerQueries.decisionKey("lunch").toBytes(), decision))
+                                chain.root(),
+                                LedgerQueries.decisionKey("anna/lunch").toBytes(),
+                                decision))
                 .isTrue();
-        byte[] instance = chain.entries().get(LedgerQueries.instanceKey("i"));
+        byte[] value = chain.entries().get(LedgerQueries.valueKey("anna/k"));
         assertThat(chain.state()
-                        .prove(LedgerQueries.instanceKey("i"))
-                        .includes(chain.root(), LedgerQueries.instanceKey("i").toBytes(), instance))
-                .isTrue();
-        byte[] value = chain.entries().get(LedgerQueries.valueKey("k"));
-        assertThat(chain.state()
-                        .prove(LedgerQueries.valueKey("k"))
-                        .includes(chain.root(), LedgerQueries.valueKey("k").toBytes(), value))
+                        .prove(LedgerQueries.valueKey("anna/k"))
+                        .includes(chain.root(), LedgerQueries.valueKey("anna/k").toBytes(), value))
                 .isTrue();
         assertThat(chain.state()
                         .prove(LedgerQueries.valueKey("other"))

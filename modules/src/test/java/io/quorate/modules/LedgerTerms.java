@@ -10,16 +10,13 @@ import java.time.Duration;
 import java.util.List;
 
 /** The settings of both built-in modules, for tests. */
-record LedgerTerms(
-        long instances, long openDecisions, long keys, long bytes, Duration retention, List<Weight> weights) {
-    static final LedgerTerms DEFAULT =
-            new LedgerTerms(10_000, 100_000, 1_000_000, 1L << 30, Duration.ofDays(7), List.of());
+record LedgerTerms(long openDecisions, long keys, long bytes, Duration retention, List<Weight> weights) {
+    static final LedgerTerms DEFAULT = new LedgerTerms(100_000, 1_000_000, 1L << 30, Duration.ofDays(7), List.of());
 
     record Weight(PublicKey key, long weight) {}
 
     List<ModuleSpec> modules() {
         QuorumProto.Settings.Builder quorum = QuorumProto.Settings.newBuilder()
-                .setMaxInstances(instances)
                 .setMaxOpenDecisions(openDecisions)
                 .setMaxBytes(bytes)
                 .setRetentionMillis(retention.toMillis());

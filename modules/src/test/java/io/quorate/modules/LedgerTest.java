@@ -5,6 +5,9 @@ import static io.quorate.modules.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.Chain;
+import io.quorate.chain.GoldenFiles;
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.modules.ballots.BallotRule;
@@ -17,7 +20,6 @@ import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.modules.values.KvOperation.DeleteValue;
 import io.quorate.modules.values.KvOperation.PutValue;
@@ -26,12 +28,9 @@ import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,20 +48,20 @@ class LedgerTest {
         roots.add(chain.root().toHex());
 
         List<TransactionResult> results = new ArrayList<>(chain.block(
-                chain.transaction(ANNA, new RegisterInstance("a"), put("k", "v"), put("gone", "v")),
-                chain.transaction(BEN, new RegisterInstance("b"), new RegisterInstance("a")),
-                chain.transaction(BEN, new RegisterInstance("b"))));
+                chain.transaction(
+                        ANNA, registration("anna/a"), registration("anna/b"), put("k", "v"), put("gone", "v")),
+                chain.transaction(BEN, put("k", "v"))));
         results.addAll(chain.block(
-                chain.transaction(ANNA, vote("a", "lunch", "soup"), vote("a", "dinner", "stew")),
-                chain.transaction(BEN, vote("b", "lunch", "stew"), vote("b", "lunch", "stew")),
-                chain.transaction(BEN, vote("b", "lunch", "stew")),
-                chain.transaction(ANNA, new DeleteValue("gone", Optional.empty()))));
+                chain.ofVoter(vote("a", "lunch", "soup"), vote("a", "dinner", "stew")),
+                chain.ofVoter(vote("b", "lunch", "stew"), vote("b", "lunch", "stew")),
+                chain.ofVoter(vote("b", "lunch", "stew")),
+                chain.transaction(ANNA, new DeleteValue("anna/gone", Optional.empty()))));
 
         roots.add(
                 MerkleTree.root(results.stream().map(TransactionResult::toBytes).toList())
                         .toHex());
         roots.add(chain.root().toHex());
-        GoldenFiles.check("roots-of-values.txt", roots);
+        GoldenFiles.check(getClass(), "roots-of-values.txt", roots);
     }
 
     /** The same for lists, secret ballots, deadlines and prunings. */
@@ -72,41 +71,45 @@ class LedgerTest {
         LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(
                 10,
                 10,
-                10,
                 1 << 20,
                 Duration.ZERO,
-                List.of(new LedgerTerms.Weight(ANNA, 5L), new LedgerTerms.Weight(BEN, 2L))));
-        chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
-        chain.succeed(BEN, new RegisterInstance("c"));
+                List.of(
+                        new LedgerTerms.Weight(LedgerTestChain.keyOf("anna/a"), 5L),
+                        new LedgerTerms.Weight(LedgerTestChain.keyOf("ben/c"), 2L))));
+        chain.register("anna/a", "anna/b", "ben/c");
         chain.succeed(
                 ANNA,
                 new OpenDecision(
-                        "weighted",
+                        "anna/weighted",
                         new DecisionRules(
-                                new Electorate.Listed(List.of("a", "c")),
+                                Poll.listed("a", "ben/c"),
                                 QuorumKind.MAJORITY,
                                 Weighting.STAKE,
                                 BallotRule.withoutDeadline())));
         BlockTime commits = chain.time().plus(Duration.ofSeconds(10));
-        Electorate both = new Electorate.Listed(List.of("a", "b"));
+        Electorate both = Poll.listed("a", "b");
         List<TransactionResult> results = new ArrayList<>(chain.block(
                 chain.transaction(
-                        ANNA,
+                        LedgerTestChain.keyOf("anna/a"),
                         new OpenDecision(
-                                "secret",
+                                "anna/secret",
                                 new DecisionRules(
                                         both,
                                         QuorumKind.SUPERMAJORITY,
                                         Weighting.EQUAL,
                                         new BallotRule.Secret(commits, commits.plus(LedgerTestChain.MINUTE)))),
                         new CommitBallot(
-                                "a", "secret", Commitment.of(LedgerTestChain.CHAIN, "secret", "a", "x", NONCE)),
-                        new CommitBallot(
-                                "b", "secret", Commitment.of(LedgerTestChain.CHAIN, "secret", "b", "x", NONCE))),
+                                "anna/a",
+                                "anna/secret",
+                                Commitment.of(LedgerTestChain.ID, "anna/secret", "anna/a", "x", NONCE))),
+                chain.ofVoter(new CommitBallot(
+                        "anna/b",
+                        "anna/secret",
+                        Commitment.of(LedgerTestChain.ID, "anna/secret", "anna/b", "x", NONCE))),
                 chain.transaction(
-                        ANNA,
+                        LedgerTestChain.keyOf("anna/a"),
                         new OpenDecision(
-                                "short",
+                                "anna/short",
                                 new DecisionRules(
                                         both,
                                         QuorumKind.PLURALITY,
@@ -115,32 +118,29 @@ class LedgerTest {
                         vote("a", "short", "x"))));
         chain.nextAt(commits);
         results.addAll(chain.block(
-                chain.transaction(ANNA, new RevealBallot("a", "secret", "x", NONCE), new PruneDecision("short")),
-                chain.transaction(ANNA, vote("b", "short", "x"))));
+                chain.ofVoter(new RevealBallot("anna/a", "anna/secret", "x", NONCE), new PruneDecision("anna/short")),
+                chain.ofVoter(vote("b", "short", "x"))));
 
         roots.add(
                 MerkleTree.root(results.stream().map(TransactionResult::toBytes).toList())
                         .toHex());
         roots.add(chain.root().toHex());
-        GoldenFiles.check("roots-of-decisions.txt", roots);
+        GoldenFiles.check(getClass(), "roots-of-decisions.txt", roots);
     }
 
     private static final Bytes NONCE = Bytes.of(new byte[Commitment.NONCE_BYTES]);
 
     @Test
     void genesisIsDeterministic() {
-        Genesis genesis = LedgerTestChain.genesis(new BlockTime(1));
-        Execution execution =
-                LedgerTestChain.ledger(LedgerTerms.DEFAULT, genesis).genesis(genesis);
+        Genesis genesis = LedgerTestChain.fresh().genesis();
+        Execution execution = LedgerTestChain.fresh().ledger().genesis(genesis);
 
         assertThat(execution.next()).isEqualTo(genesis.validators());
         assertThat(execution.results()).isEmpty();
         assertThat(execution.stateRoot())
                 .isEqualTo(execution.changes().over(NOTHING).root())
                 .isNotEqualTo(Hash.ZERO);
-        assertThat(LedgerTestChain.ledger(LedgerTerms.DEFAULT, genesis)
-                        .genesis(LedgerTestChain.genesis(new BlockTime(1)))
-                        .stateRoot())
+        assertThat(LedgerTestChain.fresh().ledger().genesis(genesis).stateRoot())
                 .isEqualTo(execution.stateRoot());
     }
 
@@ -148,21 +148,17 @@ class LedgerTest {
     @Test
     void executionOnPendingChangesEqualsExecutionOnStoredChanges() {
         LedgerTestChain stored = LedgerTestChain.fresh();
-        Chain ledger = LedgerTestChain.ledger(LedgerTerms.DEFAULT, LedgerTestChain.genesis(stored.time()));
+        Chain ledger = LedgerTestChain.fresh().ledger();
         MerkleState pending = stored.copyOfState();
         for (int block = 1; block <= 20; block++) {
             List<Transaction> transactions = List.of(
-                    stored.transaction(ANNA, put("k" + block, "v"), new RegisterInstance("i" + block)),
-                    stored.transaction(ANNA, new DeleteValue("k" + (block - 3), Optional.empty())),
-                    stored.transaction(ANNA, vote("i" + block, "t" + block / 3, "v")));
+                    stored.transaction(ANNA, put("k" + block, "v"), registration("anna/i" + block)),
+                    stored.transaction(ANNA, new DeleteValue("anna/k" + (block - 3), Optional.empty())),
+                    stored.transaction(
+                            block == 1 ? ANNA : LedgerTestChain.keyOf("anna/i" + (block - 1)),
+                            vote("i" + (block - 1), "t" + block / 3, "v")));
             BlockTime time = stored.time().plus(Duration.ofSeconds(20));
-            BlockContext context = new BlockContext(
-                    new Height(block),
-                    new Epoch(1),
-                    time,
-                    LedgerTestChain.genesis(time).validators(),
-                    new ValidatorIndex(0),
-                    false);
+            BlockContext context = stored.context(time);
             Execution execution = (Execution) ledger.execute(pending, context, transactions);
             stored.block(time, transactions);
 
@@ -172,10 +168,15 @@ class LedgerTest {
     }
 
     private static PutValue put(String key, String value) {
-        return new PutValue(key, Bytes.ofText(value), Optional.empty());
+        return new PutValue("anna/" + key, Bytes.ofText(value), Optional.empty());
     }
 
     private static CastVote vote(String instance, String topic, String value) {
-        return new CastVote(instance, topic, value, Optional.empty());
+        return new CastVote("anna/" + instance, "anna/" + topic, value, Optional.empty());
+    }
+
+    private static Operation registration(String instance) {
+        return KeyPossession.registerInstance(
+                instance, LedgerTestChain.key(instance), LedgerTestChain.account("anna"), List.of(""));
     }
 }

@@ -2,234 +2,109 @@ package io.quorate.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.Chain;
+import io.quorate.chain.FailureCode;
+import io.quorate.chain.MemberChain;
+import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
-import io.quorate.chain.snapshot.DerivedEntries;
-import io.quorate.chain.state.Space;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signature;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.LedgerQueries.DecisionView;
-import io.quorate.protocol.memory.MemoryState;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.port.MerkleState;
-import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StateEntry;
-import io.quorate.protocol.port.StateKey;
-import io.quorate.protocol.types.Access;
-import io.quorate.protocol.types.BlockLimits;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Height;
+import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.VotingPower;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * A chain of blocks executed by the ledger, without consensus. Transactions have dummy signatures, since the ledger
- * does not verify them.
+ * A production chain with the built-in modules. The members alice, bob and charlie have validators; anna and ben have no
+ * stake. The key of an instance has the instance's name, and may write all names of its member.
  */
-final class LedgerTestChain {
-    static final ChainId CHAIN = new ChainId(Sha256.hash(new byte[] {1}));
-    static final PublicKey ANNA = key("anna");
-    static final PublicKey BEN = key("ben");
-    static final Duration MINUTE = Duration.ofMinutes(1);
+final class LedgerTestChain extends MemberChain {
+    static final PublicKey ANNA = operator("anna");
+    static final PublicKey BEN = operator("ben");
 
-    private static final Signature NO_SIGNATURE = Signature.of(new byte[64]);
-
-    private Chain ledger;
-    private final Genesis genesis;
-    private MemoryState entries = new MemoryState();
-    private final List<Event> events = new ArrayList<>();
-    private long height;
-    private BlockTime time = new BlockTime(1_700_000_000_000L);
-    private long salt;
-    private Hash root;
-
-    LedgerTestChain(LedgerTerms limits) {
-        this(limits, 10, 10, 10);
+    LedgerTestChain(LedgerTerms terms) {
+        this(terms, 10, 10, 10);
     }
 
-    /** A chain with the validators alice, bob and charlie and these stakes. */
-    LedgerTestChain(LedgerTerms limits, long alice, long bob, long charlie) {
-        this(limits, Access.OPEN, alice, bob, charlie);
+    LedgerTestChain(LedgerTerms terms, long alice, long bob, long charlie) {
+        this(false, terms, alice, bob, charlie);
     }
 
-    LedgerTestChain(LedgerTerms limits, Access access, long alice, long bob, long charlie) {
-        genesis = limited(limits, genesis(time, alice, bob, charlie)).withAccess(access);
-        ledger = ledger(limits, genesis);
-        Execution execution = ledger.genesis(genesis);
-        store(execution.changes());
-        root = execution.stateRoot();
+    private LedgerTestChain(boolean development, LedgerTerms terms, long alice, long bob, long charlie) {
+        super(
+                genesis(development, List.of(founder("alice", alice), founder("bob", bob), founder("charlie", charlie)))
+                        .withModules(terms.modules()),
+                Ledger.MODULES);
+        plant(state ->
+                Stream.of("anna", "ben").map(MemberChain::file).forEach(new MemberRegistry(state, event -> {})::admit));
     }
 
     static LedgerTestChain fresh() {
         return new LedgerTestChain(LedgerTerms.DEFAULT);
     }
 
-    static Chain ledger(LedgerTerms limits, Genesis genesis) {
-        return Ledger.chain(limited(limits, genesis), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+    /** The same as a development chain, which has shared topics. */
+    static LedgerTestChain development(LedgerTerms terms, long alice, long bob, long charlie) {
+        return new LedgerTestChain(true, terms, alice, bob, charlie);
     }
 
-    private static Genesis limited(LedgerTerms limits, Genesis genesis) {
-        return genesis.withModules(limits.modules());
+    static PublicKey keyOf(String instance) {
+        return key(instance).publicKey();
     }
 
-    static Genesis genesis(BlockTime time) {
-        return genesis(time, 10, 10, 10);
+    /** Registers instances, by their full names, without a block. {@link NamesTest} registers them by transactions. */
+    LedgerTestChain register(String... instances) {
+        return register(List.of(instances));
     }
 
-    private static Genesis genesis(BlockTime time, long alice, long bob, long charlie) {
-        List<Genesis.Member> members = List.of(member("alice", alice), member("bob", bob), member("charlie", charlie));
-        return new Genesis(
-                        CHAIN,
-                        "test",
-                        true,
-                        time,
-                        "ed25519",
-                        Duration.ofMillis(500),
-                        MINUTE,
-                        MINUTE,
-                        new BlockLimits(1 << 20, 10_000),
-                        members)
-                .withModules(Ledger.SPECS);
+    LedgerTestChain register(List<String> instances) {
+        plant(state -> {
+            MemberRegistry registry = new MemberRegistry(state, event -> {});
+            instances.forEach(id -> registry.registerInstance(id, keyOf(id), List.of("")));
+        });
+        return this;
     }
 
-    private static Genesis.Member member(String name, long stake) {
-        return new Genesis.Member(name, key(name + " votes"), key(name + " account"), new VotingPower(stake));
-    }
-
-    static PublicKey key(String name) {
-        return PublicKey.of(Sha256.hash(name.getBytes(StandardCharsets.UTF_8)).toBytes());
-    }
-
-    /** A unique transaction that expires a minute after the last block. */
-    Transaction transaction(PublicKey sender, Operation... operations) {
-        return transaction(sender, time.plus(MINUTE), operations);
-    }
-
-    Transaction transaction(PublicKey sender, BlockTime expiry, Operation... operations) {
-        return transactionOf(
-                sender, expiry, Arrays.stream(operations).map(Operation::encode).toList());
-    }
-
-    Transaction transactionOf(PublicKey sender, BlockTime expiry, List<byte[]> operations) {
-        return new Transaction.Draft(CHAIN, sender, new Transaction.Salt(0, salt++), expiry, operations)
-                .signed(NO_SIGNATURE);
-    }
-
-    /** Goes on as a restarted chain with the same validators, whose state is copied in parts of this size. */
-    void restart(int part) {
-        SortedMap<StateKey, byte[]> restarted = entries();
-        ledger = RestartStateTest.restart(genesis, genesis.members(), restarted, part);
-        entries = MemoryState.of(restarted);
-    }
-
-    /** Sets the time of the next block. */
-    void nextAt(BlockTime at) {
-        assertThat(at).isGreaterThan(time);
-        time = new BlockTime(at.millis() - 1_000);
-    }
-
-    /** Executes a block one second after the last and returns the results. */
-    List<TransactionResult> block(Transaction... transactions) {
-        return block(time.plus(Duration.ofSeconds(1)), List.of(transactions));
-    }
-
-    List<TransactionResult> block(BlockTime at, List<Transaction> transactions) {
-        Outcome outcome = tryBlock(at, transactions);
-        assertThat(outcome).isInstanceOf(Execution.class);
-        Execution execution = (Execution) outcome;
-        assertThat(execution.next()).isEqualTo(genesis.validators());
-        time = at;
-        height++;
-        root = execution.stateRoot();
-        store(execution.changes());
-        events.addAll(execution.events());
-        assertThat(state().root()).isEqualTo(root);
-        return execution.results();
-    }
-
-    Outcome tryBlock(BlockTime at, List<Transaction> transactions) {
-        return ledger.execute(state(), context(at), transactions);
-    }
-
-    /** The context of the next block. */
-    BlockContext context(BlockTime at) {
-        return new BlockContext(
-                new Height(height + 1), new Epoch(1), at, genesis.validators(), new ValidatorIndex(0), false);
-    }
-
-    /** Executes a block with one transaction and returns its result. */
-    TransactionResult apply(PublicKey sender, Operation... operations) {
-        return block(transaction(sender, operations)).get(0);
-    }
-
-    /** Executes a transaction that must succeed and returns the result of its last operation. */
+    /** Executes a transaction that must succeed, and returns the result of its last operation. */
     Result succeed(PublicKey sender, Operation... operations) {
-        TransactionResult result = apply(sender, operations);
-        assertThat(result).isInstanceOf(TransactionResult.Ok.class);
-        List<byte[]> results = ((TransactionResult.Ok) result).results();
-        assertThat(results).hasSameSizeAs(operations);
-        return Ledger.result(results.get(results.size() - 1));
+        return Ledger.result(lastResult(apply(sender, operations)));
     }
 
-    /** Executes a transaction that must fail and returns the failure code. */
+    /** Executes a transaction that must fail, and returns the failure code. */
     FailureCode fail(PublicKey sender, Operation... operations) {
         TransactionResult result = apply(sender, operations);
         assertThat(result).isInstanceOf(TransactionResult.Failed.class);
         return FailureCode.valueOf(((TransactionResult.Failed) result).code());
     }
 
-    Chain ledger() {
-        return ledger;
+    /** A transaction of the instance that the first operation votes, commits or reveals for. */
+    Transaction ofVoter(Operation... operations) {
+        return transaction(voter(operations[0]), operations);
     }
 
-    MerkleState state() {
-        return entries;
+    /** Executes a block in which each vote, commitment or reveal is sent by its instance, and returns the last result. */
+    Result cast(Operation... ballots) {
+        List<TransactionResult> results =
+                block(Stream.of(ballots).map(this::ofVoter).toArray(Transaction[]::new));
+        assertThat(results).hasOnlyElementsOfType(TransactionResult.Ok.class);
+        return Ledger.result(lastResult(results.get(results.size() - 1)));
     }
 
-    /** A copy of the state that later blocks do not change. */
-    MerkleState copyOfState() {
-        return entries.copy();
+    /** Executes {@link #ofVoter}, which must fail, and returns the failure code. */
+    FailureCode refused(Operation... operations) {
+        return fail(voter(operations[0]), operations);
     }
 
-    /** Number of entries, including derived ones. */
-    int size() {
-        return entries.entries().size();
-    }
-
-    /** Number of ids that the transaction index must have: those that a restored node derives. */
-    int known() {
-        List<StateKey> derived = new ArrayList<>();
-        new DerivedEntries(entries, changes -> derived.addAll(changes.entries().keySet()))
-                .add(entries.entries().entrySet().stream()
-                        .filter(entry -> Space.WINDOW.isOf(entry.getKey()))
-                        .map(entry -> new StateEntry(entry.getKey(), entry.getValue()))
-                        .toList());
-        return derived.size();
-    }
-
-    SortedMap<StateKey, byte[]> entries() {
-        return new TreeMap<>(entries.entries());
+    private static PublicKey voter(Operation ballot) {
+        if (ballot instanceof QuorumOperation.CastVote vote) {
+            return keyOf(vote.instanceId());
+        }
+        return keyOf(
+                ballot instanceof QuorumOperation.CommitBallot commit
+                        ? commit.instanceId()
+                        : ((QuorumOperation.RevealBallot) ballot).instanceId());
     }
 
     LedgerQueries queries() {
@@ -238,36 +113,6 @@ final class LedgerTestChain {
 
     /** The decision on a topic after the last block. */
     Optional<DecisionView> decision(String topic) {
-        return queries().decision(topic, time);
-    }
-
-    List<Event> events() {
-        return events;
-    }
-
-    /** All events so far with this name. */
-    List<Event> events(String name) {
-        return events.stream().filter(event -> event.name().equals(name)).toList();
-    }
-
-    Hash root() {
-        return root;
-    }
-
-    Height height() {
-        return new Height(height);
-    }
-
-    BlockTime time() {
-        return time;
-    }
-
-    private void store(StateChanges changes) {
-        entries.apply(changes);
-    }
-
-    /** Writes or deletes an entry without a block. */
-    void set(StateKey key, Optional<byte[]> value) {
-        store(StateChanges.of(entries, Map.of(key, value)));
+        return queries().decision(topic, time());
     }
 }

@@ -1,22 +1,21 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.FailureCode.ALREADY_VOTED;
-import static io.quorate.modules.FailureCode.DECISION_CLOSED;
-import static io.quorate.modules.FailureCode.NOT_IN_ELECTORATE;
-import static io.quorate.modules.FailureCode.NOT_OWNER;
-import static io.quorate.modules.FailureCode.NOT_REGISTERED;
-import static io.quorate.modules.FailureCode.NO_SUCH_DECISION;
-import static io.quorate.modules.FailureCode.TOO_MANY_KEYS;
-import static io.quorate.modules.FailureCode.TOO_MANY_OPEN_DECISIONS;
+import static io.quorate.chain.FailureCode.ALREADY_VOTED;
+import static io.quorate.chain.FailureCode.DECISION_CLOSED;
+import static io.quorate.chain.FailureCode.NOT_IN_ELECTORATE;
+import static io.quorate.chain.FailureCode.NOT_OWNER;
+import static io.quorate.chain.FailureCode.NOT_REGISTERED;
+import static io.quorate.chain.FailureCode.NO_SUCH_DECISION;
+import static io.quorate.chain.FailureCode.TOO_MANY_KEYS;
+import static io.quorate.chain.FailureCode.TOO_MANY_OPEN_DECISIONS;
+import static io.quorate.chain.MemberChain.account;
+import static io.quorate.chain.MemberChain.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.members.KeyPossession;
-import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.store.TableKeys;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.ballots.BallotRule;
@@ -27,11 +26,8 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.port.StateKey;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -47,31 +43,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NamesTest {
     private static final PublicKey ALICE = operator("alice");
     private static final PublicKey BOB = operator("bob");
-    private static final PublicKey GUEST = LedgerTestChain.ANNA;
     private static final String RELEASE = "alice/release-7";
     private static final Bytes NONCE = Bytes.of(new byte[Commitment.NONCE_BYTES]);
 
-    private LedgerTestChain chain = chain(LedgerTerms.DEFAULT, Access.MEMBERS);
+    private LedgerTestChain chain = LedgerTestChain.fresh();
     private int keys;
 
-    private static LedgerTestChain chain(LedgerTerms terms, Access access) {
-        return new LedgerTestChain(terms, access, 10, 10, 10);
-    }
-
-    private static PublicKey operator(String member) {
-        return LedgerTestChain.key(member + " account");
-    }
-
     private Signer newKey() {
-        return SignatureSchemes.ed25519()
-                .signer(LedgerTestChain.key("key " + keys++).toBytes());
+        return LedgerTestChain.key("key " + keys++);
     }
 
     /** Registers an instance under a new key, which it returns. */
     private PublicKey register(String instance, String... prefixes) {
-        PublicKey operator = operator(instance.substring(0, instance.indexOf('/')));
+        String member = instance.substring(0, instance.indexOf('/'));
         Signer key = newKey();
-        succeed(operator, KeyPossession.registerInstance(instance, key, operator, List.of(prefixes)));
+        succeed(operator(member), KeyPossession.registerInstance(instance, key, account(member), List.of(prefixes)));
         return key.publicKey();
     }
 
@@ -122,36 +108,25 @@ class NamesTest {
     }
 
     @Test
-    void aFreshKeyCannotRegisterInstancesOpenAReleaseAndVote() {
-        Operation[] forgery = {
-            new RegisterInstance("a"),
-            new RegisterInstance("b"),
-            new RegisterInstance("c"),
-            new RegisterInstance("d"),
-            open("release-7", "a", "b", "c", "d"),
-            vote("a", "release-7"),
-            vote("b", "release-7"),
-            vote("c", "release-7")
-        };
-        assertThat(refusal(GUEST, forgery)).isEqualTo("UNKNOWN_SENDER");
-
-        chain = chain(LedgerTerms.DEFAULT, Access.OPEN);
-        succeed(GUEST, forgery);
-        assertThat(chain.decision("release-7").orElseThrow().opening().member()).isEmpty();
+    void aKeyOfNoMemberSendsNothing() {
+        assertThat(refusal(newKey().publicKey(), open(RELEASE))).isEqualTo("UNKNOWN_SENDER");
     }
 
     @Test
-    void aGuestCreatesNothingInAMembersNamespace() {
-        chain = chain(LedgerTerms.DEFAULT, Access.OPEN);
-        succeed(GUEST, new RegisterInstance("a"), put("site/colour", "blue"));
+    void aProductionChainHasNoTopicWithoutASlash() {
+        PublicKey ann = register("alice/ann", "");
 
-        assertThat(chain.fail(GUEST, new RegisterInstance("alice/ann"))).isEqualTo(NOT_OWNER);
-        assertThat(code(GUEST, KeyPossession.registerInstance("alice/ann", newKey(), ALICE, List.of())))
-                .isEqualTo("NOT_AN_OPERATOR");
-        assertThat(chain.fail(GUEST, open(RELEASE, "a"))).isEqualTo(NOT_OWNER);
-        assertThat(chain.fail(GUEST, voteAlone("a", RELEASE))).isEqualTo(NO_SUCH_DECISION);
-        assertThat(chain.fail(GUEST, put("alice/colour", "blue"))).isEqualTo(NOT_OWNER);
-        assertThat(chain.fail(ALICE, put("site/colour", "red"))).isEqualTo(NOT_OWNER);
+        assertThat(chain.fail(ALICE, open("lunch"))).isEqualTo(NOT_OWNER);
+        assertThat(chain.fail(ann, vote("alice/ann", "lunch"))).isEqualTo(NO_SUCH_DECISION);
+    }
+
+    @Test
+    void aDevelopmentChainSharesNothingButTopicsWithoutASlash() {
+        chain = LedgerTestChain.development(LedgerTerms.DEFAULT, 10, 10, 10);
+
+        assertThat(chain.fail(BOB, open(RELEASE))).isEqualTo(NOT_OWNER);
+        assertThat(chain.fail(BOB, open("nobody/lunch"))).isEqualTo(NOT_OWNER);
+        assertThat(chain.fail(BOB, put("colour", "blue"))).isEqualTo(NOT_OWNER);
     }
 
     @Test
@@ -174,21 +149,17 @@ class NamesTest {
         succeed(ci, voteAlone("alice/ci", "alice/build-7"));
 
         assertThat(chain.decision("alice/build-7").orElseThrow().opening())
-                .extracting(opening -> opening.member().orElseThrow(), opening -> opening.opener())
+                .extracting(opening -> opening.member(), opening -> opening.opener())
                 .containsExactly("alice", ci);
     }
 
-    @ParameterizedTest
-    @EnumSource(Access.class)
-    void nobodyRegistersAnotherOrganisationsInstanceName(Access access) {
-        chain = chain(LedgerTerms.DEFAULT, access);
+    @Test
+    void nobodyRegistersAnotherOrganisationsInstanceName() {
         PublicKey ci = register("alice/ci", "");
-        Operation bobs = KeyPossession.registerInstance("bob/ann", newKey(), BOB, List.of());
+        Operation bobs = KeyPossession.registerInstance("bob/ann", newKey(), account("bob"), List.of());
 
         assertThat(code(ALICE, bobs)).isEqualTo("FOREIGN_NAME");
         assertThat(code(ci, bobs)).isEqualTo("NOT_AN_OPERATOR");
-        assertThat(chain.fail(ci, new RegisterInstance("bob/ann"))).isEqualTo(NOT_OWNER);
-        assertThat(chain.fail(ci, new RegisterInstance("alice/friend"))).isEqualTo(NOT_OWNER);
         assertThat(chain.fail(ALICE, open(RELEASE, "bob/ann"))).isEqualTo(NOT_REGISTERED);
         succeed(BOB, bobs);
     }
@@ -196,7 +167,7 @@ class NamesTest {
     @ParameterizedTest
     @EnumSource(names = {"STAKE", "EFFECTIVE"})
     void anElectorWeighsWhatItsMemberDoesAndNoStakeCountsTwice(Weighting weighting) {
-        chain = new LedgerTestChain(LedgerTerms.DEFAULT, Access.MEMBERS, 30, 20, 10);
+        chain = new LedgerTestChain(LedgerTerms.DEFAULT, 30, 20, 10);
         Stream.of("alice/ann", "alice/abe", "bob/ben").forEach(this::register);
 
         assertThat(code(ALICE, weighted(weighting, "alice/ann", "alice/abe", "bob/ben")))
@@ -228,7 +199,7 @@ class NamesTest {
 
     @Test
     void onADevelopmentChainAnyInstanceOpensATopicWithoutASlashAndVotesInIt() {
-        chain = chain(new LedgerTerms(1, 2, 2, 1 << 20, Duration.ZERO, List.of()), Access.MEMBERS);
+        chain = LedgerTestChain.development(new LedgerTerms(2, 2, 1 << 20, Duration.ZERO, List.of()), 10, 10, 10);
         PublicKey ann = register("alice/ann");
         PublicKey ben = register("bob/ben");
         succeed(ann, vote("alice/ann", "lunch"));
@@ -268,7 +239,7 @@ class NamesTest {
         BallotRule.Secret secret = new BallotRule.Secret(
                 chain.time().plus(Duration.ofSeconds(20)), chain.time().plus(Duration.ofSeconds(50)));
         Operation commit = new QuorumOperation.CommitBallot(
-                "bob/ann", RELEASE, Commitment.of(LedgerTestChain.CHAIN, RELEASE, "bob/ann", "approve", NONCE));
+                "bob/ann", RELEASE, Commitment.of(LedgerTestChain.ID, RELEASE, "bob/ann", "approve", NONCE));
         succeed(ALICE, open(RELEASE, secret, "bob/ann"));
         succeed(old, commit);
 
@@ -317,25 +288,8 @@ class NamesTest {
     }
 
     @Test
-    void aNewMemberTakesOverTheKeysThatAGuestWroteInItsNamespace() {
-        chain = chain(LedgerTerms.DEFAULT, Access.OPEN);
-        // The guest writes while the state has no such member yet.
-        StateKey entry = TableKeys.of(Members.MEMBERS, "bob");
-        byte[] member = chain.entries().get(entry);
-        chain.set(entry, Optional.empty());
-        succeed(GUEST, put("bob/a", "guest"), put("bob/b", "guest"));
-        chain.set(entry, Optional.of(member));
-
-        assertThat(chain.fail(GUEST, put("bob/a", "again"))).isEqualTo(NOT_OWNER);
-        succeed(BOB, put("bob/a", "v"), delete("bob/b"));
-        assertThat(chain.queries().usage(GUEST)).isEqualTo(Usage.NONE);
-        assertThat(chain.queries().usage("bob")).isEqualTo(new Usage(0, 0, 1, "bob/a".length() + 1));
-        assertThat(chain.queries().summary().keys()).isOne();
-    }
-
-    @Test
     void allKeysOfAMemberShareOneQuota() {
-        chain = chain(new LedgerTerms(1, 2, 2, 1 << 20, Duration.ZERO, List.of()), Access.MEMBERS);
+        chain = new LedgerTestChain(new LedgerTerms(2, 2, 1 << 20, Duration.ZERO, List.of()));
         List<PublicKey> own = IntStream.range(0, 3)
                 .mapToObj(at -> register("alice/i" + at, ""))
                 .toList();
@@ -349,7 +303,7 @@ class NamesTest {
 
     @Test
     void pruningByAnotherKeyReleasesEachMembersChargesAndNeverFreesTheTopic() {
-        chain = chain(new LedgerTerms(1, 2, 2, 1 << 20, Duration.ZERO, List.of()), Access.MEMBERS);
+        chain = new LedgerTestChain(new LedgerTerms(2, 2, 1 << 20, Duration.ZERO, List.of()));
         PublicKey ann = register("bob/ann");
         succeed(register("alice/ci", "release-"), open(RELEASE, "bob/ann"));
         succeed(ann, vote("bob/ann", RELEASE));
@@ -361,8 +315,8 @@ class NamesTest {
         assertThat(chain.fail(register("alice/voter"), prune)).isEqualTo(NOT_OWNER);
         succeed(register("alice/ci", "release-"), prune);
 
-        assertThat(chain.queries().usage("alice")).isEqualTo(new Usage(0, 0, 0, 128 + RELEASE.length()));
-        assertThat(chain.queries().usage("bob")).isEqualTo(new Usage(0, 0, 0, "approve".length()));
+        assertThat(chain.queries().usage("alice")).isEqualTo(new Usage(0, 0, 128 + RELEASE.length()));
+        assertThat(chain.queries().usage("bob")).isEqualTo(new Usage(0, 0, "approve".length()));
         assertThat(chain.fail(ALICE, open(RELEASE, "bob/ann"))).isEqualTo(DECISION_CLOSED);
     }
 }

@@ -4,7 +4,7 @@ import static io.quorate.modules.LedgerTestChain.ANNA;
 import static io.quorate.modules.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.module.Operation;
+import io.quorate.chain.FailureCode;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.LedgerQueries.Tally;
 import io.quorate.modules.ballots.Ballot;
@@ -12,11 +12,9 @@ import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.quorum.QuorumEvents;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,23 +26,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ledger.md, Decisions. */
 class OpenBallotTest {
-    private final LedgerTestChain chain = LedgerTestChain.fresh();
+    private final LedgerTestChain chain = LedgerTestChain.fresh().register("anna/i", "anna/a", "anna/b");
 
     @ParameterizedTest(name = "of {0} instances {1} decide")
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4", "999, 500", "1000, 501"})
     void aMajorityOfInstancesDecides(int total, int quorum) {
         for (int vote = 1; vote <= quorum; vote++) {
-            QuorumResult.Voted voted = vote("lunch", "soup", Optional.of(total));
+            QuorumResult.Voted voted = vote("anna/lunch", "soup", Optional.of(total));
             boolean decides = vote == quorum;
             assertThat(voted)
                     .isEqualTo(new QuorumResult.Voted(
-                            "lunch",
+                            "anna/lunch",
                             vote,
                             quorum,
                             decides ? Decision.Status.DECIDED : Decision.Status.OPEN,
                             decides ? Optional.of("soup") : Optional.empty()));
         }
-        assertThat(view("lunch").status()).isEqualTo(Decision.Status.DECIDED);
+        assertThat(view("anna/lunch").status()).isEqualTo(Decision.Status.DECIDED);
         assertThat(chain.events(QuorumEvents.DECISION_OPENED)).hasSize(1);
         assertThat(chain.events(QuorumEvents.VOTE_CAST)).hasSize(quorum);
         assertThat(chain.events(QuorumEvents.DECISION_MADE))
@@ -52,7 +50,7 @@ class OpenBallotTest {
                         "quorum.decision.made",
                         new TreeMap<>(Map.of(
                                 "decision",
-                                "lunch",
+                                "anna/lunch",
                                 "value",
                                 "soup",
                                 "voteCount",
@@ -79,113 +77,116 @@ class OpenBallotTest {
         Optional<Integer> total = Optional.of(2 * values.size() - 1);
         Optional<String> decided = Optional.empty();
         for (String value : values) {
-            decided = vote("lunch", value, total).finalDecision();
+            decided = vote("anna/lunch", value, total).finalDecision();
         }
         assertThat(decided).contains(winner);
-        assertThat(view("lunch").result()).contains(winner);
+        assertThat(view("anna/lunch").result()).contains(winner);
     }
 
     @Test
     void aFirstVoteOpensADecisionForThree() {
-        vote("lunch", "soup", Optional.empty());
+        vote("anna/lunch", "soup", Optional.empty());
 
-        assertThat(view("lunch").rules().totalInstances()).isEqualTo(3);
-        assertThat(view("lunch").rules().required()).isEqualTo(2);
-        assertThat(view("lunch").result()).isEmpty();
-        assertThat(vote("lunch", "stew", Optional.of(3)).finalDecision()).contains("soup");
+        assertThat(view("anna/lunch").rules().totalInstances()).isEqualTo(3);
+        assertThat(view("anna/lunch").rules().required()).isEqualTo(2);
+        assertThat(view("anna/lunch").result()).isEmpty();
+        assertThat(vote("anna/lunch", "stew", Optional.of(3)).finalDecision()).contains("soup");
     }
 
     @Test
     void anOmittedTotalAcceptsTheDecisionsTotal() {
-        vote("lunch", "soup", Optional.of(7));
-        vote("lunch", "soup", Optional.empty());
+        vote("anna/lunch", "soup", Optional.of(7));
+        vote("anna/lunch", "soup", Optional.empty());
 
-        assertThat(view("lunch").rules().totalInstances()).isEqualTo(7);
-        assertThat(view("lunch").voteCount()).isEqualTo(2);
+        assertThat(view("anna/lunch").rules().totalInstances()).isEqualTo(7);
+        assertThat(view("anna/lunch").voteCount()).isEqualTo(2);
     }
 
     @Test
     void aDifferentTotalIsARulesMismatch() {
-        vote("lunch", "soup", Optional.empty());
+        vote("anna/lunch", "soup", Optional.empty());
 
-        assertThat(refusedVote("lunch", Optional.of(5))).isEqualTo(FailureCode.RULES_MISMATCH);
-        assertThat(view("lunch").voteCount()).isEqualTo(1);
+        assertThat(refusedVote("anna/lunch", Optional.of(5))).isEqualTo(FailureCode.RULES_MISMATCH);
+        assertThat(view("anna/lunch").voteCount()).isEqualTo(1);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, -1, 1001, Integer.MAX_VALUE, Integer.MIN_VALUE})
     void aTotalOutOfRangeIsInvalid(int total) {
-        assertThat(refusedVote("lunch", Optional.of(total))).isEqualTo(FailureCode.INVALID_TOTAL);
-        assertThat(chain.decision("lunch")).isEmpty();
+        assertThat(refusedVote("anna/lunch", Optional.of(total))).isEqualTo(FailureCode.INVALID_TOTAL);
+        assertThat(chain.decision("anna/lunch")).isEmpty();
     }
 
     @Test
     void aSecondVoteOfAnInstanceIsRefusedWhateverItsValue() {
-        chain.succeed(ANNA, new RegisterInstance("i"), cast("i", "lunch", "soup"));
+        chain.cast(cast("i", "anna/lunch", "soup"));
 
-        assertThat(chain.fail(ANNA, cast("i", "lunch", "soup"))).isEqualTo(FailureCode.ALREADY_VOTED);
-        assertThat(chain.fail(ANNA, cast("i", "lunch", "stew"))).isEqualTo(FailureCode.ALREADY_VOTED);
-        assertThat(view("lunch").tally()).containsExactly(new Tally("soup", 1));
-        assertThat(((QuorumResult.Voted) chain.succeed(ANNA, cast("i", "dinner", "soup"))).voteCount())
+        assertThat(chain.refused(cast("i", "anna/lunch", "soup"))).isEqualTo(FailureCode.ALREADY_VOTED);
+        assertThat(chain.refused(cast("i", "anna/lunch", "stew"))).isEqualTo(FailureCode.ALREADY_VOTED);
+        assertThat(view("anna/lunch").tally()).containsExactly(new Tally("soup", 1));
+        assertThat(((QuorumResult.Voted) chain.cast(cast("i", "anna/dinner", "soup"))).voteCount())
                 .as("another decision")
                 .isEqualTo(1);
     }
 
     @Test
     void noVoteIsAcceptedAfterTheResult() {
-        chain.succeed(ANNA, new RegisterInstance("i"), cast("i", "lunch", "soup"));
-        vote("lunch", "soup", Optional.empty());
+        chain.cast(cast("i", "anna/lunch", "soup"));
+        vote("anna/lunch", "soup", Optional.empty());
 
-        assertThat(chain.fail(ANNA, cast("i", "lunch", "stew"))).isEqualTo(FailureCode.DECISION_CLOSED);
-        assertThat(refusedVote("lunch", Optional.empty())).isEqualTo(FailureCode.DECISION_CLOSED);
-        assertThat(view("lunch").result()).contains("soup");
+        assertThat(chain.refused(cast("i", "anna/lunch", "stew"))).isEqualTo(FailureCode.DECISION_CLOSED);
+        assertThat(refusedVote("anna/lunch", Optional.empty())).isEqualTo(FailureCode.DECISION_CLOSED);
+        assertThat(view("anna/lunch").result()).contains("soup");
     }
 
     @Test
     void onlyTheOwnerOfARegisteredInstanceVotesForIt() {
-        assertThat(chain.fail(ANNA, cast("i", "lunch", "soup"))).isEqualTo(FailureCode.NOT_REGISTERED);
+        assertThat(chain.fail(ANNA, cast("ghost", "anna/lunch", "soup"))).isEqualTo(FailureCode.NOT_REGISTERED);
 
-        chain.succeed(ANNA, new RegisterInstance("i"));
-        assertThat(chain.fail(BEN, cast("i", "lunch", "soup"))).isEqualTo(FailureCode.NOT_OWNER);
+        assertThat(chain.fail(BEN, cast("i", "anna/lunch", "soup"))).isEqualTo(FailureCode.NOT_OWNER);
     }
 
     @Test
     void theFirstApplicableFailureCodeIsReturned() {
         Optional<Integer> bad = Optional.of(0);
         Optional<Integer> different = Optional.of(9);
-        CastVote vote = new CastVote("i", "lunch", "soup", bad);
-        assertThat(chain.fail(BEN, vote)).isEqualTo(FailureCode.NOT_REGISTERED);
+        CastVote vote = new CastVote("anna/i", "anna/lunch", "soup", bad);
+        assertThat(chain.fail(BEN, new CastVote("anna/ghost", "anna/lunch", "soup", bad)))
+                .isEqualTo(FailureCode.NOT_REGISTERED);
 
-        chain.succeed(ANNA, new RegisterInstance("i"), cast("i", "lunch", "soup"));
+        chain.cast(cast("i", "anna/lunch", "soup"));
         assertThat(chain.fail(BEN, vote)).isEqualTo(FailureCode.NOT_OWNER);
-        assertThat(chain.fail(ANNA, vote)).isEqualTo(FailureCode.INVALID_TOTAL);
-        assertThat(chain.fail(ANNA, new CastVote("i", "lunch", "soup", different)))
+        assertThat(chain.refused(vote)).isEqualTo(FailureCode.INVALID_TOTAL);
+        assertThat(chain.refused(new CastVote("anna/i", "anna/lunch", "soup", different)))
                 .isEqualTo(FailureCode.RULES_MISMATCH);
 
-        vote("lunch", "soup", Optional.empty());
-        assertThat(chain.fail(ANNA, vote)).isEqualTo(FailureCode.INVALID_TOTAL);
-        assertThat(chain.fail(ANNA, new CastVote("i", "lunch", "soup", different)))
+        vote("anna/lunch", "soup", Optional.empty());
+        assertThat(chain.refused(vote)).isEqualTo(FailureCode.INVALID_TOTAL);
+        assertThat(chain.refused(new CastVote("anna/i", "anna/lunch", "soup", different)))
                 .isEqualTo(FailureCode.RULES_MISMATCH);
-        assertThat(chain.fail(ANNA, cast("i", "lunch", "soup"))).isEqualTo(FailureCode.DECISION_CLOSED);
+        assertThat(chain.refused(cast("i", "anna/lunch", "soup"))).isEqualTo(FailureCode.DECISION_CLOSED);
     }
 
     @Test
     void votesAreKeptAsAnAuditTrail() {
-        chain.succeed(ANNA, new RegisterInstance("a"));
-        chain.succeed(BEN, new RegisterInstance("b"));
-        Transaction first = chain.transaction(ANNA, cast("a", "lunch", "soup"));
-        Transaction second = chain.transaction(BEN, cast("b", "lunch", "stew"));
+        Transaction first = chain.ofVoter(cast("a", "anna/lunch", "soup"));
+        Transaction second = chain.ofVoter(cast("b", "anna/lunch", "stew"));
         chain.block(first);
         chain.block(second);
 
-        DecisionView view = view("lunch");
+        DecisionView view = view("anna/lunch");
         assertThat(view.votes())
                 .containsExactly(
                         new Ballot(
-                                "a", first.sender(), "soup", 1, chain.height().plus(-1), first.id()),
-                        new Ballot("b", second.sender(), "stew", 1, chain.height(), second.id()));
+                                "anna/a",
+                                first.sender(),
+                                "soup",
+                                1,
+                                chain.height().plus(-1),
+                                first.id()),
+                        new Ballot("anna/b", second.sender(), "stew", 1, chain.height(), second.id()));
         assertThat(view.tally()).containsExactly(new Tally("soup", 1), new Tally("stew", 1));
-        assertThat(view.opening().opener()).isEqualTo(ANNA);
+        assertThat(view.opening().opener()).isEqualTo(first.sender());
         assertThat(view.opening().transaction()).isEqualTo(first.id());
         assertThat(view.opening().height()).isEqualTo(chain.height().plus(-1));
         assertThat(view.opening().time().millis()).isEqualTo(chain.time().millis() - 1000);
@@ -194,34 +195,28 @@ class OpenBallotTest {
     }
 
     @Test
-    void oneTransactionCanVoteForSeveralInstances() {
-        List<Operation> operations = new ArrayList<>();
-        for (String id : List.of("a", "b", "c")) {
-            operations.add(new RegisterInstance(id));
-        }
-        operations.add(cast("a", "lunch", "soup"));
-        operations.add(cast("b", "lunch", "soup"));
-        chain.succeed(ANNA, operations.toArray(Operation[]::new));
+    void oneTransactionCanVoteOnSeveralDecisions() {
+        chain.block(chain.ofVoter(cast("a", "anna/lunch", "soup"), cast("a", "anna/dinner", "stew")));
 
-        assertThat(view("lunch").result()).contains("soup");
+        assertThat(view("anna/lunch").voteCount()).isOne();
+        assertThat(view("anna/dinner").voteCount()).isOne();
     }
 
     @Test
     void aFailedTransactionEmitsNoEvents() {
-        chain.succeed(ANNA, new RegisterInstance("a"));
-        CastVote deciding = new CastVote("a", "lunch", "soup", Optional.of(1));
+        CastVote deciding = new CastVote("anna/a", "anna/lunch", "soup", Optional.of(1));
 
-        assertThat(chain.fail(ANNA, deciding, deciding)).isEqualTo(FailureCode.DECISION_CLOSED);
+        assertThat(chain.refused(deciding, deciding)).isEqualTo(FailureCode.DECISION_CLOSED);
         assertThat(chain.events()).isEmpty();
-        assertThat(chain.decision("lunch")).isEmpty();
+        assertThat(chain.decision("anna/lunch")).isEmpty();
         assertThat(chain.queries().latestDecisions(chain.time(), 0, 10)).isEmpty();
     }
 
     @Test
     void theLongestTopicAndTheLongestValueWork() {
-        String topic = "\uD83D\uDE80".repeat(QuorumOperation.MAX_TOPIC_CHARACTERS);
+        String topic = "anna/" + "\uD83D\uDE80".repeat(QuorumOperation.MAX_TOPIC_CHARACTERS - "anna/".length());
         String value = "v".repeat(QuorumOperation.MAX_VOTE_BYTES);
-        chain.succeed(ANNA, new RegisterInstance("a"), new CastVote("a", topic, value, Optional.of(1)));
+        chain.cast(new CastVote("anna/a", topic, value, Optional.of(1)));
 
         assertThat(view(topic).result()).contains(value);
     }
@@ -229,18 +224,17 @@ class OpenBallotTest {
     private int voters;
 
     private QuorumResult.Voted vote(String topic, String value, Optional<Integer> total) {
-        String id = "voter-" + voters++;
-        return (QuorumResult.Voted) chain.succeed(BEN, new RegisterInstance(id), new CastVote(id, topic, value, total));
+        String id = "anna/voter-" + voters++;
+        return (QuorumResult.Voted) chain.register(id).cast(new CastVote(id, topic, value, total));
     }
 
     private FailureCode refusedVote(String topic, Optional<Integer> total) {
-        String id = "voter-" + voters++;
-        chain.succeed(BEN, new RegisterInstance(id));
-        return chain.fail(BEN, new CastVote(id, topic, "other", total));
+        String id = "anna/voter-" + voters++;
+        return chain.register(id).refused(new CastVote(id, topic, "other", total));
     }
 
     private static CastVote cast(String instance, String topic, String value) {
-        return new CastVote(instance, topic, value, Optional.empty());
+        return new CastVote(Poll.id(instance), topic, value, Optional.empty());
     }
 
     private DecisionView view(String topic) {

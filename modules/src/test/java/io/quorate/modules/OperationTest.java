@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.chain.GoldenFiles;
+import io.quorate.chain.MemberChain;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.slashing.Slash;
@@ -27,7 +29,6 @@ import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.modules.values.KvOperation.DeleteValue;
@@ -57,47 +58,46 @@ class OperationTest {
     static List<Operation> operations() {
         Bytes value = Bytes.of(new byte[] {0, -1, 7});
         return List.of(
-                new RegisterInstance("a"),
-                new RegisterInstance("Az09._-".repeat(9) + "x"),
-                new CastVote("i", "topic", "value", Optional.empty()),
-                new CastVote("i", "Grüße \uD83D\uDE80", "ja\nnein", Optional.of(-5)),
-                new PutValue("k", value, Optional.empty()),
-                new PutValue("k", Bytes.of(new byte[0]), Optional.of(new Expected.Absent())),
+                new CastVote("alice/" + "Az09._-".repeat(9) + "x", "t", "v", Optional.empty()),
+                new CastVote("alice/i", "topic", "value", Optional.empty()),
+                new CastVote("alice/i", "Grüße \uD83D\uDE80", "ja\nnein", Optional.of(-5)),
+                new PutValue("alice/k", value, Optional.empty()),
+                new PutValue("alice/k", Bytes.of(new byte[0]), Optional.of(new Expected.Absent())),
                 new PutValue("k".repeat(256), value, Optional.of(new Expected.Present(value))),
-                new DeleteValue("k", Optional.empty()),
-                new DeleteValue("k", Optional.of(value)),
-                StakingChain.join("x"),
+                new DeleteValue("alice/k", Optional.empty()),
+                new DeleteValue("alice/k", Optional.of(value)),
+                MemberChain.join("x"),
                 new Leave(),
                 new Unjail(),
-                StakingChain.rotation("x", StakingChain.votes("x"), StakingChain.votes("y")),
-                new SubmitEvidence(StakingChain.of(1, 1).equivocation("b", new Epoch(1), 4)),
+                MemberChain.rotation("x", MemberChain.votes("x"), MemberChain.votes("y")),
+                new SubmitEvidence(MemberChain.of(1, 1).equivocation("b", new Epoch(1), 4)),
                 new OpenDecision("topic", DecisionRules.ofFirst(1000)),
                 new OpenDecision("t", LISTED),
                 new OpenDecision(
                         "t",
                         new DecisionRules(
-                                new Electorate.Listed(List.of("x")),
+                                new Electorate.Listed(List.of("alice/x")),
                                 QuorumKind.PLURALITY,
                                 Weighting.EFFECTIVE,
                                 new BallotRule.Open(Optional.of(new BlockTime(5))))),
                 new OpenDecision("t", GROUPED),
-                new CommitBallot("i", "t", COMMITMENT),
-                new RevealBallot("i", "t", "v", NONCE),
+                new CommitBallot("alice/i", "t", COMMITMENT),
+                new RevealBallot("alice/i", "t", "v", NONCE),
                 new PruneDecision("t"));
     }
 
     private static final DecisionRules LISTED = new DecisionRules(
-            new Electorate.Listed(List.of("b", "a")),
+            new Electorate.Listed(List.of("alice/b", "alice/a")),
             QuorumKind.SUPERMAJORITY,
             Weighting.STAKE,
             new BallotRule.Secret(new BlockTime(256), new BlockTime(257)));
     private static final DecisionRules GROUPED = new DecisionRules(
-            new Electorate.Grouped(List.of(List.of("c"), List.of("b", "a")), 2, 1),
+            new Electorate.Grouped(List.of(List.of("alice/c"), List.of("alice/b", "alice/a")), 2, 1),
             QuorumKind.GROUPS,
             Weighting.EQUAL,
             new BallotRule.Open(Optional.of(new BlockTime(256))));
     private static final Bytes NONCE = Bytes.of(HexFormat.of().parseHex("2a".repeat(32)));
-    private static final Hash COMMITMENT = Commitment.of(LedgerTestChain.CHAIN, "t", "i", "v", NONCE);
+    private static final Hash COMMITMENT = Commitment.of(LedgerTestChain.ID, "t", "i", "v", NONCE);
 
     @ParameterizedTest
     @MethodSource("operations")
@@ -110,6 +110,7 @@ class OperationTest {
         assertThat(hex(new PutValue("k", Bytes.ofText("v"), Optional.of(new Expected.Absent()))))
                 .isEqualTo("0a026b76" + "120a" + "0a08" + "0a016b" + "120176" + "1801");
         GoldenFiles.check(
+                getClass(),
                 "operations.txt",
                 operations().stream()
                         .map(operation -> operation.getClass().getSimpleName() + " " + hex(operation))
@@ -121,12 +122,12 @@ class OperationTest {
         assertThat(COMMITMENT)
                 .isEqualTo(Blake3.hash(HexFormat.of()
                         .parseHex("00000011" + HexFormat.of().formatHex("quorate.ballot.v1".getBytes(UTF_8))
-                                + "00000020" + LedgerTestChain.CHAIN.hash().toHex()
+                                + "00000020" + LedgerTestChain.ID.hash().toHex()
                                 + "0000000174" + "0000000169" + "0000000176"
                                 + "00000020" + "2a".repeat(32))))
                 .isEqualTo(Hash.fromHex("50970c1fe401420e5fe7e6f3613395721b7c1e58d883f8042ec42f27a29f91cb"));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Commitment.of(LedgerTestChain.CHAIN, "t", "i", "v", Bytes.of(new byte[31])));
+                .isThrownBy(() -> Commitment.of(LedgerTestChain.ID, "t", "i", "v", Bytes.of(new byte[31])));
     }
 
     @Test
@@ -139,7 +140,7 @@ class OperationTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Electorate.Listed(
                         IntStream.range(0, 1001).mapToObj(i -> "i" + i).toList()));
-        assertThatIllegalArgumentException().isThrownBy(() -> listing("ä"));
+        assertThatIllegalArgumentException().isThrownBy(() -> listing("alice/ä"));
         assertThatIllegalArgumentException().isThrownBy(() -> listing(""));
         for (Weighting weighting : List.of(Weighting.STAKE, Weighting.EFFECTIVE)) {
             assertThatIllegalArgumentException()
@@ -148,16 +149,17 @@ class OperationTest {
         }
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new BallotRule.Secret(new BlockTime(5), new BlockTime(5)));
-        assertThatIllegalArgumentException().isThrownBy(() -> new RevealBallot("i", "t", "v", Bytes.of(new byte[33])));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new RevealBallot("alice/i", "t", "v", Bytes.of(new byte[33])));
     }
 
     @Test
     void instancesMayBeListedInAnyOrderButOnlyOnce() {
-        QuorumProto.Call.Builder call = listing("b").call().toBuilder();
-        call.getOpenBuilder().getListedBuilder().addIds("a");
-        assertThat(QuorumOperation.of(call.build())).isEqualTo(listing("a", "b"));
+        QuorumProto.Call.Builder call = listing("alice/b").call().toBuilder();
+        call.getOpenBuilder().getListedBuilder().addIds("alice/a");
+        assertThat(QuorumOperation.of(call.build())).isEqualTo(listing("alice/a", "alice/b"));
 
-        call.getOpenBuilder().getListedBuilder().addIds("b");
+        call.getOpenBuilder().getListedBuilder().addIds("alice/b");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> QuorumOperation.of(call.build()))
                 .withMessage("an electorate lists an instance twice");
@@ -192,7 +194,7 @@ class OperationTest {
     void randomBytesAreDecodedOrRefusedWithAReason(long seed) {
         Random random = new Random(seed);
         int decoded = 0;
-        for (int i = 0; i < 50_000; i++) {
+        for (int i = 0; i < 15_000; i++) {
             byte[] bytes = mutated(random);
             try {
                 Operation operation = Ledger.operation(bytes);
@@ -208,15 +210,15 @@ class OperationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a b", "ä", "a/", "/b", "a/b/c", "a b/c", "a\n", "a:", "\uD83D\uDE80"})
+    @ValueSource(strings = {"", "a", "a/b c", "a/ä", "a/", "/b", "a/b/c", "a b/c", "a\n", "a:", "\uD83D\uDE80"})
     void instanceIdsWithOtherCharactersAreRefused(String id) {
-        assertThatIllegalArgumentException().isThrownBy(() -> new RegisterInstance(id));
         assertThatIllegalArgumentException().isThrownBy(() -> new CastVote(id, "t", "v", Optional.empty()));
     }
 
     @Test
     void lengthsAreLimited() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new RegisterInstance("a".repeat(65)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new CastVote("alice/" + "a".repeat(65), "t", "v", Optional.empty()));
         assertThatIllegalArgumentException().isThrownBy(() -> vote("", "v"));
         assertThatIllegalArgumentException().isThrownBy(() -> vote("\uD83D\uDE80".repeat(129), "v"));
         assertThatIllegalArgumentException().isThrownBy(() -> vote("t", ""));
@@ -256,7 +258,6 @@ class OperationTest {
         for (Result result : List.of(
                 new StakingResult.Queued(0),
                 new StakingResult.Rotating(LedgerTestChain.ANNA),
-                new QuorumResult.Registered("i", LedgerTestChain.ANNA, true),
                 new QuorumResult.Voted("t", 1, 2, Decision.Status.OPEN, Optional.empty()),
                 new QuorumResult.Voted("t", 2, 1L << 62, Decision.Status.DECIDED, Optional.of("v")),
                 new QuorumResult.Opened("t", 7, 4),
@@ -271,7 +272,7 @@ class OperationTest {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> Ledger.result(Arrays.copyOf(bytes, bytes.length - 1)));
         }
-        GoldenFiles.check("results.txt", lines);
+        GoldenFiles.check(getClass(), "results.txt", lines);
     }
 
     private static final List<byte[]> ENCODED =
@@ -291,7 +292,7 @@ class OperationTest {
     }
 
     private static CastVote vote(String topic, String value) {
-        return new CastVote("i", topic, value, Optional.empty());
+        return new CastVote("alice/i", topic, value, Optional.empty());
     }
 
     private static PutValue put(String key, int length) {

@@ -1,8 +1,9 @@
 package io.quorate.modules;
 
 import static io.quorate.modules.LedgerTestChain.ANNA;
-import static io.quorate.modules.LedgerTestChain.BEN;
 
+import io.quorate.chain.FailureCode;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -18,7 +19,6 @@ import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.protocol.types.BlockTime;
@@ -29,22 +29,21 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * A test helper for one decision, "lunch". Anna opens it, and Ben's instances vote. Each call executes a block one
+ * A test helper for one decision, "anna/lunch". An instance whose name has no slash is one of anna's. Each call executes a block one
  * second after the last.
  */
 final class Poll {
-    static final String TOPIC = "lunch";
+    static final String TOPIC = "anna/lunch";
 
     final LedgerTestChain chain;
     private final BlockTime start;
 
     Poll(LedgerTestChain chain, String... instances) {
         this.chain = chain;
-        for (String id : instances) {
-            chain.succeed(BEN, new RegisterInstance(id));
-        }
+        chain.register(ids(instances));
         start = chain.time();
     }
 
@@ -52,19 +51,27 @@ final class Poll {
         return new Poll(LedgerTestChain.fresh(), instances);
     }
 
-    /** The time this many seconds after the registration of the instances. */
+    static String id(String instance) {
+        return Names.complete(Optional.of("anna"), instance);
+    }
+
+    static List<String> ids(String... instances) {
+        return Stream.of(instances).map(Poll::id).toList();
+    }
+
+    /** The time this many seconds after the start of the poll. */
     BlockTime at(int seconds) {
         return start.plus(Duration.ofSeconds(seconds));
     }
 
-    /** Sets the time of the next block, in seconds after the registration of the instances. */
+    /** Sets the time of the next block, in seconds after the start of the poll. */
     Poll then(int seconds) {
         chain.nextAt(at(seconds));
         return this;
     }
 
     static Electorate listed(String... instances) {
-        return new Electorate.Listed(List.of(instances));
+        return new Electorate.Listed(ids(instances));
     }
 
     static DecisionRules rules(Electorate electorate, QuorumKind quorum) {
@@ -97,34 +104,35 @@ final class Poll {
         Status status = Status.OPEN;
         for (String vote : votes.split(" ", -1)) {
             String[] parts = vote.split("=", -1);
-            status = ((QuorumResult.Voted) chain.succeed(BEN, cast(parts[0], parts[1]))).status();
+            status = ((QuorumResult.Voted) chain.cast(cast(parts[0], parts[1]))).status();
         }
         return status;
     }
 
     FailureCode refusedVote(String instance, String value) {
-        return chain.fail(BEN, cast(instance, value));
+        return chain.refused(cast(instance, value));
     }
 
     static CastVote cast(String instance, String value) {
-        return new CastVote(instance, TOPIC, value, Optional.empty());
+        return new CastVote(id(instance), TOPIC, value, Optional.empty());
     }
 
     /** The fixed nonce of an instance. */
     static Bytes nonce(String instance) {
-        return Bytes.of(Sha256.hash(instance.getBytes(StandardCharsets.UTF_8)).toBytes());
+        return Bytes.of(
+                Sha256.hash(id(instance).getBytes(StandardCharsets.UTF_8)).toBytes());
     }
 
     static Hash commitment(String instance, String value) {
-        return Commitment.of(LedgerTestChain.CHAIN, TOPIC, instance, value, nonce(instance));
+        return Commitment.of(LedgerTestChain.ID, TOPIC, id(instance), value, nonce(instance));
     }
 
     static CommitBallot committing(String instance, String value) {
-        return new CommitBallot(instance, TOPIC, commitment(instance, value));
+        return new CommitBallot(id(instance), TOPIC, commitment(instance, value));
     }
 
     static RevealBallot revealing(String instance, String value) {
-        return new RevealBallot(instance, TOPIC, value, nonce(instance));
+        return new RevealBallot(id(instance), TOPIC, value, nonce(instance));
     }
 
     /** Makes commitments in one block and returns their total number. */
@@ -132,11 +140,11 @@ final class Poll {
         Operation[] operations = List.of(votes.split(" ", -1)).stream()
                 .map(vote -> committing(vote.split("=", -1)[0], vote.split("=", -1)[1]))
                 .toArray(Operation[]::new);
-        return ((QuorumResult.Committed) chain.succeed(BEN, operations)).commitCount();
+        return ((QuorumResult.Committed) chain.cast(operations)).commitCount();
     }
 
     FailureCode refusedCommit(String instance, String value) {
-        return chain.fail(BEN, committing(instance, value));
+        return chain.refused(committing(instance, value));
     }
 
     /** Reveals votes in one block and returns the status after them. */
@@ -144,11 +152,11 @@ final class Poll {
         Operation[] operations = List.of(votes.split(" ", -1)).stream()
                 .map(vote -> revealing(vote.split("=", -1)[0], vote.split("=", -1)[1]))
                 .toArray(Operation[]::new);
-        return ((QuorumResult.Voted) chain.succeed(BEN, operations)).status();
+        return ((QuorumResult.Voted) chain.cast(operations)).status();
     }
 
     FailureCode refusedReveal(String instance, String value) {
-        return chain.fail(BEN, revealing(instance, value));
+        return chain.refused(revealing(instance, value));
     }
 
     /** The code with which nodes withhold a transaction while the last finalized block has this time. */

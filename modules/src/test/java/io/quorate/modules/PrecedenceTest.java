@@ -7,6 +7,7 @@ import static io.quorate.modules.Poll.nonce;
 import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
@@ -23,7 +24,6 @@ import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.types.BlockTime;
 import java.io.IOException;
@@ -47,29 +47,35 @@ import org.junit.jupiter.api.TestFactory;
  * with every possible pair of faults. The result must be the code that comes first in {@link FailureCode}.
  */
 class PrecedenceTest {
-    private static final PublicKey ALICE = LedgerTestChain.key("alice account");
-    private static final LedgerTerms LIMITS = new LedgerTerms(100, 40, 100, 20_000, Duration.ofMinutes(5), List.of());
+    private static final PublicKey ALICE = LedgerTestChain.operator("alice");
+    private static final LedgerTerms LIMITS = new LedgerTerms(40, 100, 20_000, Duration.ofMinutes(5), List.of());
     private static final long HUGE = 1L << 60;
 
     /** The parts of an operation. It is valid until a fault changes a part. */
     private static final class Attempt {
         private final State state = new State();
-        private PublicKey sender = BEN;
-        private String instance = "b";
+        /** Empty for the key of the instance, or for an operator key if that is not registered. */
+        private Optional<PublicKey> sender = Optional.empty();
+
+        private String instance = "anna/b";
         private String topic = "";
         private Optional<Integer> total = Optional.empty();
         private String value = "v";
         private Electorate electorate = listed("a", "b");
         private Weighting weighting = Weighting.EQUAL;
         private BallotRule ballot = BallotRule.withoutDeadline();
+
+        PublicKey sender() {
+            return sender.orElse(instance.equals("anna/ghost") ? ANNA : LedgerTestChain.keyOf(instance));
+        }
     }
 
     /** A fault changes one part. Two faults can be combined if they change different parts. */
     private record Fault(FailureCode code, String part, Consumer<Attempt> how) {}
 
     /**
-     * A chain at second 1,000 with decisions in every status. Anna opened them. The instances a, b, ... belong to Ben,
-     * x and y to a validator with a large stake. The instances a, b, c and d are listed, and a has voted or committed
+     * A chain at second 1,000 with decisions in every status. They and the instances a, b, ... are anna's, and
+     * x and y belong to a validator with a large stake. The instances a, b, c and d are listed, and a has voted or committed
      * on every decision.
      */
     private static final class State {
@@ -77,29 +83,29 @@ class PrecedenceTest {
         private final BlockTime start = chain.time();
 
         State() {
-            chain.succeed(BEN, registering("a", "b", "c", "d", "e"));
-            chain.succeed(ALICE, registering("x", "y"));
+            chain.register(Poll.ids("a", "b", "c", "d", "e", "alice/x", "alice/y"));
             open("open", BallotRule.withoutDeadline());
             open("closed", BallotRule.withoutDeadline());
             open("expired", new BallotRule.Open(Optional.of(at(500))));
             open("committing", secret(2_000, 3_000));
             open("revealing", secret(500, 3_000));
             open("tallied", secret(500, 600));
-            chain.succeed(ANNA, new OpenDecision("full", ofTwo(secret(2_000, 3_000))));
-            chain.succeed(ANNA, new OpenDecision("pruned", DecisionRules.ofFirst(1)));
-            chain.succeed(BEN, vote("a", "open"), vote("a", "closed"), vote("b", "closed"), vote("d", "closed"));
-            chain.succeed(BEN, vote("a", "pruned"), vote("a", "expired"));
+            chain.succeed(ANNA, new OpenDecision("anna/full", ofTwo(secret(2_000, 3_000))));
+            chain.succeed(ANNA, new OpenDecision("anna/pruned", DecisionRules.ofFirst(1)));
+            chain.cast(vote("a", "open"), vote("a", "closed"), vote("b", "closed"), vote("d", "closed"));
+            chain.cast(vote("a", "pruned"), vote("a", "expired"));
             for (String topic : List.of("committing", "revealing", "tallied", "full")) {
-                chain.succeed(BEN, commit("a", topic), commit("c", topic));
+                chain.cast(commit("a", topic), commit("c", topic));
             }
             for (String topic : List.of("revealing", "tallied")) {
-                chain.succeed(BEN, commit("b", topic));
+                chain.cast(commit("b", topic));
             }
             chain.nextAt(at(510));
-            chain.succeed(BEN, reveal("a", "revealing"), reveal("a", "tallied"));
+            chain.cast(reveal("a", "revealing"), reveal("a", "tallied"));
             chain.nextAt(at(900));
-            chain.succeed(ANNA, new OpenDecision("fresh", DecisionRules.ofFirst(1)), new PruneDecision("pruned"));
-            chain.succeed(BEN, vote("a", "fresh"));
+            chain.succeed(
+                    ANNA, new OpenDecision("anna/fresh", DecisionRules.ofFirst(1)), new PruneDecision("anna/pruned"));
+            chain.cast(vote("a", "fresh"));
             chain.nextAt(at(1_000));
         }
 
@@ -112,23 +118,22 @@ class PrecedenceTest {
         }
 
         private void open(String topic, BallotRule ballot) {
-            chain.succeed(ANNA, new OpenDecision(topic, rulesWith(ballot)));
+            chain.succeed(ANNA, new OpenDecision("anna/" + topic, rulesWith(ballot)));
         }
 
-        /** Uses up Ben's limit of bytes. */
+        /** Uses up anna's limit of bytes. */
         void fill() {
-            QuorumProto.Usage used = new TableReader(chain.state()).getOrDefault(QuorumTables.USAGE, BEN.toHex());
+            QuorumProto.Usage used = new TableReader(chain.state()).getOrDefault(QuorumTables.USAGE, "anna");
             // Only the quota is tested here, so the usage is set rather than spent.
-            chain.set(
-                    TableKeys.of(QuorumTables.USAGE, BEN.toHex()),
-                    Optional.of(
-                            used.toBuilder().setBytes(LIMITS.bytes()).build().toByteArray()));
+            chain.plant(state -> state.put(
+                    TableKeys.of(QuorumTables.USAGE, "anna"),
+                    used.toBuilder().setBytes(LIMITS.bytes()).build().toByteArray()));
         }
 
-        /** Uses up Ben's limit of open decisions. */
+        /** Uses up anna's limit of open decisions. */
         void openAll() {
-            for (long i = 0; i < LIMITS.openDecisions(); i++) {
-                chain.succeed(BEN, new OpenDecision("many" + i, DecisionRules.ofFirst(3)));
+            for (long i = 0; chain.queries().usage("anna").openDecisions() < LIMITS.openDecisions(); i++) {
+                chain.succeed(ANNA, new OpenDecision("anna/many" + i, DecisionRules.ofFirst(3)));
             }
         }
     }
@@ -141,33 +146,32 @@ class PrecedenceTest {
         return rules(new Electorate.Open(2), QuorumKind.PLURALITY, ballot);
     }
 
-    private static Operation[] registering(String... ids) {
-        return Stream.of(ids).map(RegisterInstance::new).toArray(Operation[]::new);
-    }
-
     private static CastVote vote(String instance, String topic) {
-        return new CastVote(instance, topic, "v", Optional.empty());
+        return new CastVote(Poll.id(instance), Poll.id(topic), "v", Optional.empty());
     }
 
     private static CommitBallot commit(String instance, String topic) {
         return new CommitBallot(
-                instance, topic, Commitment.of(LedgerTestChain.CHAIN, topic, instance, "v", nonce(instance)));
+                Poll.id(instance),
+                Poll.id(topic),
+                Commitment.of(LedgerTestChain.ID, Poll.id(topic), Poll.id(instance), "v", nonce(instance)));
     }
 
     private static RevealBallot reveal(String instance, String topic) {
-        return new RevealBallot(instance, topic, "v", nonce(instance));
+        return new RevealBallot(Poll.id(instance), Poll.id(topic), "v", nonce(instance));
     }
 
     private static Fault topic(FailureCode code, String topic) {
-        return new Fault(code, "topic", attempt -> attempt.topic = topic);
+        return new Fault(code, "topic", attempt -> attempt.topic = Poll.id(topic));
     }
 
     private static Fault instance(FailureCode code, String instance) {
-        return new Fault(code, "instance", attempt -> attempt.instance = instance);
+        return new Fault(code, "instance", attempt -> attempt.instance = Poll.id(instance));
     }
 
     private static final Fault NOT_REGISTERED = instance(FailureCode.NOT_REGISTERED, "ghost");
-    private static final Fault NOT_OWNER = new Fault(FailureCode.NOT_OWNER, "sender", attempt -> attempt.sender = ANNA);
+    private static final Fault NOT_OWNER =
+            new Fault(FailureCode.NOT_OWNER, "sender", attempt -> attempt.sender = Optional.of(BEN));
     private static final Fault ALREADY_VOTED = instance(FailureCode.ALREADY_VOTED, "a");
     private static final Fault STATE_QUOTA =
             new Fault(FailureCode.STATE_QUOTA_EXCEEDED, "bytes", attempt -> attempt.state.fill());
@@ -211,7 +215,7 @@ class PrecedenceTest {
                         attempt -> attempt.ballot = attempt.state.secret(1_000, 2_000)),
                 new Fault(FailureCode.NO_WEIGHT, "list", attempt -> attempt.weighting = Weighting.EFFECTIVE),
                 new Fault(FailureCode.SHARED_WEIGHT, "list", attempt -> {
-                    attempt.electorate = listed("x", "y");
+                    attempt.electorate = listed("alice/x", "alice/y");
                     attempt.weighting = Weighting.STAKE;
                 }),
                 TOO_MANY_OPEN,
@@ -242,9 +246,10 @@ class PrecedenceTest {
     void openDecisionAgainWithDeadlinesThatHavePassed() {
         State state = new State();
         assertThat(state.chain.fail(
-                        BEN, new OpenDecision("expired", rulesWith(new BallotRule.Open(Optional.of(state.at(500)))))))
+                        ANNA,
+                        new OpenDecision("anna/expired", rulesWith(new BallotRule.Open(Optional.of(state.at(500)))))))
                 .isEqualTo(FailureCode.DECISION_CLOSED);
-        assertThat(state.chain.fail(BEN, new OpenDecision("revealing", rulesWith(state.secret(500, 3_000)))))
+        assertThat(state.chain.fail(ANNA, new OpenDecision("anna/revealing", rulesWith(state.secret(500, 3_000)))))
                 .isEqualTo(FailureCode.ALREADY_OPENED);
     }
 
@@ -291,23 +296,18 @@ class PrecedenceTest {
     @TestFactory
     Stream<DynamicTest> pruneDecision() {
         List<Fault> faults = List.of(
-                new Fault(FailureCode.NOT_OWNER, "sender", attempt -> attempt.sender = ALICE),
+                new Fault(FailureCode.NOT_OWNER, "sender", attempt -> attempt.sender = Optional.of(ALICE)),
                 topic(FailureCode.NO_SUCH_DECISION, "none"),
                 topic(FailureCode.ALREADY_PRUNED, "pruned"),
                 topic(FailureCode.TOO_EARLY, "open"),
                 topic(FailureCode.TOO_EARLY, "committing"),
                 topic(FailureCode.TOO_EARLY, "fresh"));
-        return pairs(faults, "closed", attempt -> new PruneDecision(attempt.topic), ANNA)
+        return pairs(faults, "closed", attempt -> new PruneDecision(attempt.topic))
                 // A missing decision has no owner.
                 .filter(test -> !test.getDisplayName().equals("NOT_OWNER and NO_SUCH_DECISION"));
     }
 
     private static Stream<DynamicTest> pairs(List<Fault> faults, String topic, Function<Attempt, Operation> operation) {
-        return pairs(faults, topic, operation, BEN);
-    }
-
-    private static Stream<DynamicTest> pairs(
-            List<Fault> faults, String topic, Function<Attempt, Operation> operation, PublicKey sender) {
         List<DynamicTest> tests = new ArrayList<>();
         for (int i = 0; i < faults.size(); i++) {
             for (int j = i; j < faults.size(); j++) {
@@ -319,13 +319,13 @@ class PrecedenceTest {
                 }
                 String name = alone ? first.code().name() : first.code() + " and " + second.code();
                 tests.add(DynamicTest.dynamicTest(name, () -> {
-                    Attempt attempt = attempt(topic, sender);
+                    Attempt attempt = attempt(topic);
                     first.how().accept(attempt);
                     if (!alone) {
                         second.how().accept(attempt);
                     }
                     FailureCode expected = first.code().compareTo(second.code()) <= 0 ? first.code() : second.code();
-                    assertThat(attempt.state.chain.fail(attempt.sender, operation.apply(attempt)))
+                    assertThat(attempt.state.chain.fail(attempt.sender(), operation.apply(attempt)))
                             .isEqualTo(expected);
                 }));
             }
@@ -349,18 +349,18 @@ class PrecedenceTest {
     @Test
     void operationsWithoutAFaultSucceed() {
         LedgerTestChain chain = new State().chain;
-        chain.succeed(BEN, vote("b", "open"));
-        chain.succeed(BEN, vote("b", "new"));
-        chain.succeed(BEN, new OpenDecision("newer", rules(listed("a", "b"), QuorumKind.PLURALITY)));
-        chain.succeed(BEN, commit("b", "committing"));
-        chain.succeed(BEN, reveal("b", "revealing"));
-        chain.succeed(ANNA, new PruneDecision("closed"));
+        chain.cast(vote("b", "open"));
+        chain.cast(vote("b", "new"));
+        chain.succeed(ANNA, new OpenDecision("anna/newer", rules(listed("a", "b"), QuorumKind.PLURALITY)));
+        chain.cast(commit("b", "committing"));
+        chain.cast(reveal("b", "revealing"));
+        chain.succeed(ANNA, new PruneDecision("anna/closed"));
     }
 
-    private static Attempt attempt(String topic, PublicKey sender) {
+    private static Attempt attempt(String topic) {
         Attempt attempt = new Attempt();
-        attempt.topic = topic;
-        attempt.sender = sender;
+        attempt.topic = Poll.id(topic);
+
         return attempt;
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -18,10 +19,9 @@ import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.tree.Bucket;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -81,13 +81,15 @@ class ProposedBlockTest {
 
     @Test
     void aLongQueueOfPrunedDecisionsLeavesRoomForTransactions() {
-        List<String> electors =
-                IntStream.range(1_000, 2_000).mapToObj(i -> "e".repeat(56) + i).toList();
-        electors.forEach(id -> chain.succeed(ANNA, new QuorumOperation.RegisterInstance(id)));
+        List<String> electors = IntStream.range(1_000, 2_000)
+                .mapToObj(i -> "anna/" + "e".repeat(51) + i)
+                .toList();
+        chain.register(electors);
         BlockTime deadline = chain.time().plus(Duration.ofHours(1));
         DecisionRules rules = Poll.rules(
                 new Electorate.Listed(electors), QuorumKind.PLURALITY, new BallotRule.Open(Optional.of(deadline)));
-        List<String> topics = IntStream.range(0, 100).mapToObj(i -> "t" + i).toList();
+        List<String> topics =
+                IntStream.range(0, 100).mapToObj(i -> "anna/t" + i).toList();
         topics.forEach(topic -> chain.succeed(ANNA, new QuorumOperation.OpenDecision(topic, rules)));
         chain.block(deadline.plus(Duration.ofSeconds(1)), List.of());
         chain.nextAt(deadline.plus(LedgerTerms.DEFAULT.retention().plusHours(1)));
@@ -103,18 +105,18 @@ class ProposedBlockTest {
     }
 
     private List<Transaction> secondVotes(String firstValue) {
-        chain.succeed(ANNA, new QuorumOperation.RegisterInstance("a"), new QuorumOperation.RegisterInstance("b"));
-        List<Transaction> first = votes("a", firstValue);
+        chain.register("anna/a", "anna/b");
+        List<Transaction> first = votes("anna/a", firstValue);
         for (int from = 0; from < first.size(); from += 500) {
             chain.block(chain.time(), first.subList(from, from + 500));
         }
-        return votes("b", "y");
+        return votes("anna/b", "y");
     }
 
     private List<Transaction> votes(String instance, String value) {
         return IntStream.range(0, 2_000)
-                .mapToObj(i -> chain.transaction(
-                        ANNA, new QuorumOperation.CastVote(instance, "d" + i, value, Optional.empty())))
+                .mapToObj(i ->
+                        chain.ofVoter(new QuorumOperation.CastVote(instance, "anna/d" + i, value, Optional.empty())))
                 .toList();
     }
 
@@ -123,28 +125,23 @@ class ProposedBlockTest {
     }
 
     private BlockContext next() {
-        return new BlockContext(
-                chain.height().next(),
-                new Epoch(1),
-                chain.time(),
-                LedgerTestChain.genesis(chain.time()).validators(),
-                new ValidatorIndex(0),
-                false);
+        return chain.context(chain.time());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLeaderEndsItsBlockBeforeItHasReadManyElectors(boolean failing) {
-        List<String> electors = IntStream.range(0, 1_000).mapToObj(i -> "e" + i).toList();
-        electors.forEach(id -> chain.succeed(ANNA, new QuorumOperation.RegisterInstance(id)));
+        List<String> electors =
+                IntStream.range(0, 1_000).mapToObj(i -> "anna/e" + i).toList();
+        chain.register(electors);
         DecisionRules rules = Poll.rules(new Electorate.Listed(electors), QuorumKind.PLURALITY);
         List<Transaction> openings = IntStream.range(0, 100)
                 .mapToObj(i -> chain.transaction(
                         ANNA,
-                        new QuorumOperation.OpenDecision("t" + i, rules),
+                        new QuorumOperation.OpenDecision("anna/t" + i, rules),
                         failing
                                 ? new QuorumOperation.PruneDecision("none")
-                                : new QuorumOperation.RegisterInstance("e0")))
+                                : new KvOperation.PutValue("anna/k", Bytes.ofText("v"), Optional.empty())))
                 .toList();
 
         List<TransactionResult> results = propose(openings).results();

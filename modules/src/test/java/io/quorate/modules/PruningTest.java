@@ -7,11 +7,12 @@ import static io.quorate.modules.Poll.listed;
 import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.TableKeys;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision.Status;
-import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.quorum.QuorumEvents;
@@ -19,8 +20,8 @@ import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumResult;
+import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** ledger.md, Transactions: PruneDecision, by its opener, after the retention: drops the votes, keeps the result. */
 class PruningTest {
-    private static final LedgerTerms HOUR = new LedgerTerms(2_000, 1_000, 10, 1 << 20, Duration.ofHours(1), List.of());
+    private static final LedgerTerms HOUR = new LedgerTerms(1_000, 10, 1 << 20, Duration.ofHours(1), List.of());
 
     private static Poll decided() {
         Poll poll = new Poll(new LedgerTestChain(HOUR), "a", "b", "c");
@@ -86,43 +87,42 @@ class PruningTest {
     }
 
     @Test
-    void onlyTheOpenerPrunes() {
+    void onlyTheOpenersMemberPrunes() {
         Poll poll = decided();
 
         poll.then(9_000);
         assertThat(poll.chain.fail(BEN, new PruneDecision(TOPIC))).isEqualTo(FailureCode.NOT_OWNER);
-        assertThat(poll.chain.fail(ANNA, new PruneDecision("dinner"))).isEqualTo(FailureCode.NO_SUCH_DECISION);
+        assertThat(poll.chain.fail(ANNA, new PruneDecision("anna/dinner"))).isEqualTo(FailureCode.NO_SUCH_DECISION);
     }
 
     @Test
-    void pruningReleasesTheChargesOfAllSenders() {
-        Poll poll = new Poll(new LedgerTestChain(HOUR), "a", "b", "c");
-        long bens = poll.chain.queries().usage(BEN).bytes();
-        int entries = poll.chain.size();
-        poll.open(rules(listed("a", "b", "c"), QuorumKind.SUPERMAJORITY, poll.secret(100, 200)));
-        poll.commit("a=soup b=soup c=stew");
-        poll.then(100).reveal("a=soup b=soup");
+    void pruningReleasesTheChargesOfAllMembers() {
+        Poll poll = new Poll(new LedgerTestChain(HOUR), "ben/a", "ben/b", "ben/c");
+        long bens = poll.chain.queries().usage("ben").bytes();
+
+        poll.open(rules(listed("ben/a", "ben/b", "ben/c"), QuorumKind.SUPERMAJORITY, poll.secret(100, 200)));
+        poll.commit("ben/a=soup ben/b=soup ben/c=stew");
+        poll.then(100).reveal("ben/a=soup ben/b=soup");
         poll.then(200).chain.block();
-        assertThat(poll.chain.queries().usage(BEN).bytes()).isEqualTo(bens + 3 * (64 + 1 + 32) + 2 * 4);
+        assertThat(poll.chain.queries().usage("ben").bytes())
+                .isEqualTo(bens + 3 * (64 + "ben/a".length() + 32) + 2 * 4);
 
         poll.then(4_000).chain.succeed(ANNA, new PruneDecision(TOPIC));
         poll.chain.block();
-        assertThat(poll.chain.queries().usage(BEN).bytes())
+        assertThat(poll.chain.queries().usage("ben").bytes())
                 .as("the result is Ben's")
                 .isEqualTo(bens + "soup".length());
-        assertThat(poll.chain.queries().usage(ANNA).bytes()).isEqualTo(128 + TOPIC.length());
-        // When all transactions have expired, four entries are left: the decision, its number in the order of opening,
-        // the usage of its opener, and the bounds of the pruning queue.
-        poll.chain.nextAt(poll.chain.time().plus(Duration.ofHours(2)));
-        poll.chain.block();
-        poll.chain.block();
-        assertThat(withoutTree(poll.chain)).isLessThanOrEqualTo(entries + 4);
-    }
-
-    private static int withoutTree(LedgerTestChain chain) {
-        return (int) chain.entries().keySet().stream()
-                .filter(key -> key.toBytes()[0] > 1)
-                .count();
+        assertThat(poll.chain.queries().usage("anna").bytes()).isEqualTo(128 + TOPIC.length());
+        assertThat(poll.chain.entries().keySet().stream()
+                        .filter(StateKey::isProven)
+                        .flatMap(key -> TableKeys.path(key).stream())
+                        .filter(path -> path.startsWith("quorum/")))
+                .containsExactlyInAnyOrder(
+                        "quorum/decisions/" + TOPIC,
+                        "quorum/topics/0",
+                        "quorum/totals/",
+                        "quorum/usage/anna",
+                        "quorum/usage/ben");
     }
 
     /** The call drops a part of a large decision, and upkeep the rest. Queries hide the remaining ones. */
@@ -131,40 +131,32 @@ class PruningTest {
         LedgerTestChain chain = new LedgerTestChain(HOUR);
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
-            ids.add("i" + i);
+            ids.add("ben/i" + i);
         }
-        for (int from = 0; from < 1_000; from += 250) {
-            chain.succeed(
-                    BEN,
-                    ids.subList(from, from + 250).stream()
-                            .map(RegisterInstance::new)
-                            .toArray(Operation[]::new));
-        }
-        long registered = chain.queries().usage(BEN).bytes();
-        chain.succeed(ANNA, new OpenDecision("t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
+        chain.register(ids);
+        long registered = chain.queries().usage("ben").bytes();
+        chain.succeed(ANNA, new OpenDecision("anna/t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
         for (int from = 0; from < 501; from += 167) {
-            chain.succeed(
-                    BEN,
-                    ids.subList(from, from + 167).stream()
-                            .map(id -> new CastVote(id, "t", "v", Optional.empty()))
-                            .toArray(Operation[]::new));
+            chain.cast(ids.subList(from, from + 167).stream()
+                    .map(id -> new CastVote(id, "anna/t", "v", Optional.empty()))
+                    .toArray(Operation[]::new));
         }
-        chain.succeed(ANNA, new OpenDecision("u", DecisionRules.ofFirst(1)));
-        chain.succeed(BEN, new CastVote("i0", "u", "v", Optional.empty()));
+        chain.succeed(ANNA, new OpenDecision("anna/u", rules(listed("ben/i0"), QuorumKind.PLURALITY)));
+        chain.cast(new CastVote("ben/i0", "anna/u", "v", Optional.empty()));
         chain.nextAt(chain.time().plus(Duration.ofHours(3)));
-        chain.succeed(ANNA, new PruneDecision("t"), new PruneDecision("u"));
+        chain.succeed(ANNA, new PruneDecision("anna/t"), new PruneDecision("anna/u"));
 
-        assertThat(chain.decision("t").orElseThrow().votes()).isEmpty();
+        assertThat(chain.decision("anna/t").orElseThrow().votes()).isEmpty();
         int blocks = 0;
         int results = 2;
-        while (chain.queries().usage(BEN).bytes() > registered + results) {
-            int before = chain.size();
+        while (chain.queries().usage("ben").bytes() > registered + results) {
+            int before = chain.entryCount();
             chain.block();
-            assertThat(before - chain.size()).isLessThan(3_000);
+            assertThat(before - chain.entryCount()).isLessThan(3_000);
             blocks++;
         }
         assertThat(blocks).isOne();
-        assertThat(chain.queries().usage(ANNA).bytes()).isEqualTo(2 * (128 + 1));
+        assertThat(chain.queries().usage("anna").bytes()).isEqualTo(2 * (128 + "anna/t".length()));
     }
 
     /**
@@ -175,22 +167,21 @@ class PruningTest {
     void onlyTheResultStaysChargedAfterPruning() {
         String large = "v".repeat(QuorumOperation.MAX_VOTE_BYTES);
         for (QuorumKind quorum : List.of(QuorumKind.PLURALITY, QuorumKind.SUPERMAJORITY)) {
-            Poll poll = new Poll(new LedgerTestChain(HOUR), "a", "b", "c");
-            long bens = poll.chain.queries().usage(BEN).bytes();
-            poll.chain.succeed(LedgerTestChain.key("carl"), new RegisterInstance("d"));
-            long carls = poll.chain.queries().usage(LedgerTestChain.key("carl")).bytes();
-            poll.open(rules(listed("a", "b", "d"), quorum, poll.until(100)));
-            poll.chain.succeed(LedgerTestChain.key("carl"), Poll.cast("d", large));
-            poll.vote("a=x");
+            Poll poll = new Poll(new LedgerTestChain(HOUR), "ben/a", "ben/b", "ben/c");
+            long bens = poll.chain.queries().usage("ben").bytes();
+            poll.chain.register("bob/d");
+            long bobs = poll.chain.queries().usage("bob").bytes();
+            poll.open(rules(listed("ben/a", "ben/b", "bob/d"), quorum, poll.until(100)));
+            poll.chain.cast(Poll.cast("bob/d", large));
+            poll.vote("ben/a=x");
             poll.then(100).chain.block();
             poll.then(4_000).chain.succeed(ANNA, new PruneDecision(TOPIC));
             poll.chain.block();
 
             boolean decided = quorum == QuorumKind.PLURALITY;
             assertThat(poll.view().result()).isEqualTo(decided ? Optional.of(large) : Optional.empty());
-            assertThat(poll.chain.queries().usage(BEN).bytes()).isEqualTo(bens);
-            assertThat(poll.chain.queries().usage(LedgerTestChain.key("carl")).bytes())
-                    .isEqualTo(carls + (decided ? large.length() : 0));
+            assertThat(poll.chain.queries().usage("ben").bytes()).isEqualTo(bens);
+            assertThat(poll.chain.queries().usage("bob").bytes()).isEqualTo(bobs + (decided ? large.length() : 0));
             assertThat(Optional.ofNullable(poll.chain.entries().get(LedgerQueries.decisionKey(TOPIC)))
                             .orElseThrow()
                             .length)
@@ -198,14 +189,14 @@ class PruningTest {
         }
     }
 
-    private static final LedgerTerms AT_ONCE = new LedgerTerms(2_000, 1_000, 10, 1 << 24, Duration.ZERO, List.of());
+    private static final LedgerTerms AT_ONCE = new LedgerTerms(1_000, 10, 1 << 24, Duration.ZERO, List.of());
 
     /** On a chain that only votes and prunes, the backlog of votes does not grow from block to block. */
     @Test
     void thePruningQueueKeepsUpWithVotes() {
         LedgerTestChain chain = new LedgerTestChain(AT_ONCE);
-        chain.succeed(BEN, new RegisterInstance("a"));
-        long registered = chain.queries().usage(BEN).bytes();
+        chain.register("anna/a");
+        long registered = chain.queries().usage("anna").bytes();
         int each = 3 * 250;
         int blocks = 6;
         for (int block = 0; block < blocks; block++) {
@@ -214,17 +205,17 @@ class PruningTest {
                 List<Operation> votes = new ArrayList<>();
                 List<Operation> prunings = new ArrayList<>();
                 for (int topic = from; topic < from + 250; topic++) {
-                    votes.add(new CastVote("a", "t" + (10_000 + topic), "v", Optional.of(1)));
-                    prunings.add(new PruneDecision("t" + (10_000 + topic)));
+                    votes.add(new CastVote("anna/a", "anna/t" + (10_000 + topic), "v", Optional.of(1)));
+                    prunings.add(new PruneDecision("anna/t" + (10_000 + topic)));
                 }
-                transactions.add(chain.transaction(BEN, votes.toArray(Operation[]::new)));
-                transactions.add(chain.transaction(BEN, prunings.toArray(Operation[]::new)));
+                transactions.add(chain.ofVoter(votes.toArray(Operation[]::new)));
+                transactions.add(chain.transaction(ANNA, prunings.toArray(Operation[]::new)));
             }
             chain.block(transactions.toArray(Transaction[]::new));
-            long kept = (block + 1L) * each * (128 + 6 + 1);
-            assertThat(chain.queries().usage(BEN).bytes() - registered - kept)
+            long kept = (block + 1L) * each * (128 + 11 + 1);
+            assertThat(chain.queries().usage("anna").bytes() - registered - kept)
                     .as("at most what the votes of block %d take, and none before", block)
-                    .isBetween(0L, each * (64L + 1));
+                    .isBetween(0L, each * (64L + 6));
         }
     }
 
@@ -234,15 +225,9 @@ class PruningTest {
         LedgerTestChain chain = new LedgerTestChain(AT_ONCE);
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
-            ids.add("" + (char) ('A' + i / 40) + (char) ('0' + i % 40 % 10) + (char) ('a' + i % 40 / 10));
+            ids.add("ben/" + (char) ('A' + i / 40) + (char) ('0' + i % 40 % 10) + (char) ('a' + i % 40 / 10));
         }
-        for (int from = 0; from < 1_000; from += 250) {
-            chain.succeed(
-                    BEN,
-                    ids.subList(from, from + 250).stream()
-                            .map(RegisterInstance::new)
-                            .toArray(Operation[]::new));
-        }
+        chain.register(ids);
         int each = 5;
         for (int block = 0; block < 4; block++) {
             List<Transaction> transactions = new ArrayList<>();
@@ -250,19 +235,19 @@ class PruningTest {
             for (int i = 0; i < each; i++) {
                 List<Operation> operations = new ArrayList<>();
                 if (block > 0) {
-                    operations.add(new PruneDecision("t" + ((block - 1) * each + i + 1_000)));
+                    operations.add(new PruneDecision("anna/t" + ((block - 1) * each + i + 1_000)));
                 }
                 operations.add(new OpenDecision(
-                        "t" + (block * each + i + 1_000),
+                        "anna/t" + (block * each + i + 1_000),
                         rules(new Electorate.Listed(ids), QuorumKind.PLURALITY, soon)));
                 transactions.add(chain.transaction(ANNA, operations.toArray(Operation[]::new)));
             }
             chain.block(transactions.toArray(Transaction[]::new))
                     .forEach(result -> assertThat(result).isInstanceOf(TransactionResult.Ok.class));
             long lists = Math.min(block + 1, 2);
-            assertThat(chain.queries().usage(ANNA).bytes())
+            assertThat(chain.queries().usage("anna").bytes())
                     .as("at most the lists of this block and of the one before")
-                    .isLessThanOrEqualTo((block + 1L) * each * (128 + 5) + lists * each * 1_000 * (48 + 8 + 3));
+                    .isLessThanOrEqualTo((block + 1L) * each * (128 + 10) + lists * each * 1_000 * (48 + 8 + 7));
         }
     }
 }

@@ -1,14 +1,8 @@
 package io.quorate.modules;
 
-import io.quorate.chain.module.Operation;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.hash.Sha256;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.port.Application.Event;
+import io.quorate.chain.RandomStaking;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionResult;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +15,11 @@ import java.util.Random;
  */
 final class RandomChain {
     private static final LedgerTerms LIMITS = new LedgerTerms(
-            3, 40, 40, 100_000, Duration.ofSeconds(4), List.of(new LedgerTerms.Weight(LedgerTestChain.ANNA, 9L)));
+            40,
+            40,
+            100_000,
+            Duration.ofSeconds(4),
+            List.of(new LedgerTerms.Weight(LedgerTestChain.keyOf("anna/i0"), 9L)));
     private static final int BLOCKS_PER_ERA = 15;
 
     private RandomChain() {}
@@ -30,7 +28,7 @@ final class RandomChain {
     record Step(BlockTime time, List<Transaction> transactions) {}
 
     static LedgerTestChain fresh() {
-        return new LedgerTestChain(LIMITS, 30, 7, 1);
+        return LedgerTestChain.development(LIMITS, 30, 7, 1).register(RandomOperations.REGISTERED);
     }
 
     /** Blocks to be executed on a fresh chain. */
@@ -38,20 +36,15 @@ final class RandomChain {
         Random random = new Random(seed);
         LedgerTestChain clock = fresh();
         RandomOperations operations = new RandomOperations(random);
-        List<PublicKey> senders = RandomOperations.SENDERS;
         List<Step> steps = new ArrayList<>();
         BlockTime time = clock.time();
         for (int block = 0; block < blocks; block++) {
             time = time.plus(Duration.ofSeconds(random.nextInt(4)));
             List<Transaction> transactions = new ArrayList<>();
-            for (int i = block == 0 ? senders.size() : random.nextInt(6); i > 0; i--) {
-                int who = block == 0 ? i - 1 : random.nextInt(senders.size());
-                List<Operation> next =
-                        block == 0 ? operations.registrations(who) : operations.next(who, block / BLOCKS_PER_ERA, time);
-                if (!next.isEmpty()) {
-                    transactions.add(clock.transaction(
-                            senders.get(who), time.plus(Duration.ofMinutes(10)), next.toArray(Operation[]::new)));
-                }
+            for (int i = random.nextInt(6); i > 0; i--) {
+                transactions.add(operations
+                        .next(block / BLOCKS_PER_ERA, time)
+                        .transaction(clock, time.plus(Duration.ofMinutes(10))));
             }
             steps.add(new Step(time, transactions));
         }
@@ -62,17 +55,11 @@ final class RandomChain {
     static List<String> fingerprint(long seed, int blocks) {
         LedgerTestChain chain = fresh();
         List<String> lines = new ArrayList<>();
-        Hash seen = Hash.ZERO;
         for (Step step : steps(seed, blocks)) {
-            for (TransactionResult result : chain.block(step.time(), step.transactions())) {
-                seen = Sha256.hash(seen.toBytes(), result.toBytes());
-            }
+            chain.block(step.time(), step.transactions());
             lines.add(chain.root().toHex());
         }
-        for (Event event : chain.events()) {
-            seen = Sha256.hash(seen.toBytes(), event.toString().getBytes(StandardCharsets.UTF_8));
-        }
-        lines.add(seen.toHex());
+        lines.add(chain.history().toHex());
         return lines;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.modules;
 
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
@@ -13,35 +14,47 @@ import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.modules.values.KvOperation.DeleteValue;
 import io.quorate.modules.values.KvOperation.Expected;
 import io.quorate.modules.values.KvOperation.PutValue;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Creates random operations with few names, so that they often conflict. Senders mostly use their own instances, reveal
  * the values that they committed to, and repeat the rules of an existing decision.
  */
 final class RandomOperations {
-    static final List<PublicKey> SENDERS = List.of(
-            LedgerTestChain.key("alice account"),
-            LedgerTestChain.key("bob account"),
-            LedgerTestChain.ANNA,
-            LedgerTestChain.BEN);
-    /** Instances per sender. */
+    static final List<String> MEMBERS = List.of("alice", "bob", "anna", "ben");
+
+    /** Instances per member. */
     private static final int INSTANCES = 3;
 
-    /** Topics per era. */
-    private static final int TOPICS = 2;
+    /** All instances but the last. */
+    static final List<String> REGISTERED = IntStream.range(0, MEMBERS.size() * INSTANCES - 1)
+            .mapToObj(number -> instance(number / INSTANCES, number % INSTANCES))
+            .toList();
+
+    /**
+     * The operations of one transaction.
+     *
+     * @param sender the name of an instance for its key, or of a member for its operator key
+     */
+    record Batch(String sender, List<Operation> operations) {
+        Transaction transaction(LedgerTestChain chain, BlockTime expiry) {
+            PublicKey key = sender.contains("/") ? LedgerTestChain.keyOf(sender) : LedgerTestChain.operator(sender);
+            return chain.transaction(key, expiry, operations.toArray(Operation[]::new));
+        }
+    }
 
     private final Random random;
     private final TreeMap<String, DecisionRules> rules = new TreeMap<>();
@@ -53,35 +66,41 @@ final class RandomOperations {
         this.random = random;
     }
 
-    /** The first operations of a sender. They register most of its instances. */
-    List<Operation> registrations(int sender) {
-        List<Operation> operations = new ArrayList<>();
-        for (int i = 0; i < INSTANCES; i++) {
-            if (random.nextInt(8) > 0) {
-                operations.add(new RegisterInstance(instance(sender, i)));
-            }
+    /** One to three operations in a block of a development chain, at this time. */
+    Batch next(int era, BlockTime time) {
+        String topic = topic(era);
+        int member =
+                topic.contains("/") && random.nextBoolean() ? MEMBERS.indexOf("anna") : random.nextInt(MEMBERS.size());
+        String instance = instance(member, random.nextInt(INSTANCES));
+        if (isLate(topic, time) && random.nextInt(4) > 0) {
+            instance = committed(instance, topic);
         }
-        return operations;
-    }
-
-    /** One to three operations of a sender in a block of this time. */
-    List<Operation> next(int sender, int era, BlockTime time) {
+        String sender = REGISTERED.contains(instance) && random.nextInt(12) > 0 ? instance : anyOf(MEMBERS);
         List<Operation> operations = new ArrayList<>();
         for (int i = random.nextInt(3) == 0 ? random.nextInt(3) : 0; i >= 0; i--) {
-            operations.add(one(sender, "topic" + era + "." + random.nextInt(TOPICS), time));
+            operations.add(one(instance, operations.isEmpty() ? topic : topic(era), time));
         }
-        return operations;
+        return new Batch(sender, operations);
     }
 
-    private Operation one(int sender, String topic, BlockTime time) {
-        String instance = mostlyOwn(sender);
+    /** Each era has a shared topic, and one in a member's namespace. */
+    private String topic(int era) {
+        return (random.nextInt(3) == 0 ? "anna/" : "") + "topic" + era;
+    }
+
+    private boolean isLate(String topic, BlockTime time) {
+        return rules.containsKey(topic)
+                && rules.get(topic).ballot() instanceof BallotRule.Secret deadlines
+                && deadlines.commits().millis() <= time.millis();
+    }
+
+    private Operation one(String instance, String topic, BlockTime time) {
         Optional<DecisionRules> known = Optional.ofNullable(rules.get(topic));
         return switch (random.nextInt(16)) {
-            case 0 -> new RegisterInstance(instance);
             case 1 -> new OpenDecision(topic, rulesOf(topic, time));
             case 2 -> new PruneDecision(topic);
-            case 3 -> put(sender);
-            case 4 -> new DeleteValue(key(sender), random.nextBoolean() ? Optional.empty() : Optional.of(small()));
+            case 3 -> put(instance);
+            case 4 -> new DeleteValue(key(instance), random.nextBoolean() ? Optional.empty() : Optional.of(small()));
             default ->
                 // Mostly an operation that fits the topic.
                 known.isEmpty() && random.nextInt(4) > 0
@@ -99,33 +118,23 @@ final class RandomOperations {
         if (!secret) {
             return new CastVote(instance, topic, value(), total());
         }
-        boolean late = known.map(DecisionRules::ballot)
-                .filter(ballot -> ballot instanceof BallotRule.Secret deadlines
-                        && deadlines.commits().millis() <= time.millis())
-                .isPresent();
-        if (random.nextInt(8) == 0 ^ late) {
-            return reveal(random.nextInt(4) > 0 ? committed(instance, topic) : instance, topic);
+        if (random.nextInt(8) == 0 ^ isLate(topic, time)) {
+            return reveal(instance, topic);
         }
         return commit(instance, topic);
     }
 
-    /** An instance of the same sender that has committed on the topic, or the given one if there is none. */
+    /** An instance  that has committed on the topic, or the given one if there is none. */
     private String committed(String instance, String topic) {
-        String sender = instance.substring(0, instance.indexOf('-'));
         List<String> ids = secrets.keySet().stream()
-                .filter(key -> key.startsWith(sender) && key.endsWith(" " + topic))
+                .filter(key -> key.endsWith(" " + topic))
                 .map(key -> key.substring(0, key.indexOf(' ')))
                 .toList();
         return ids.isEmpty() ? instance : anyOf(ids);
     }
 
-    private String mostlyOwn(int sender) {
-        int owner = random.nextInt(12) == 0 ? random.nextInt(SENDERS.size()) : sender;
-        return instance(owner, random.nextInt(INSTANCES));
-    }
-
-    private static String instance(int sender, int number) {
-        return "i" + sender + "-" + number;
+    private static String instance(int member, int number) {
+        return MEMBERS.get(member) + "/i" + number;
     }
 
     private DecisionRules rulesOf(String topic, BlockTime time) {
@@ -174,10 +183,10 @@ final class RandomOperations {
 
     private List<String> list() {
         List<String> ids = new ArrayList<>();
-        for (int sender = 0; sender < SENDERS.size(); sender++) {
+        for (int member = 0; member < MEMBERS.size(); member++) {
             for (int i = 0; i < INSTANCES; i++) {
                 if (random.nextInt(3) == 0) {
-                    ids.add(instance(sender, i));
+                    ids.add(instance(member, i));
                 }
             }
         }
@@ -205,7 +214,7 @@ final class RandomOperations {
         Secret secret = secrets.computeIfAbsent(instance + " " + topic, name -> new Secret(value(), Bytes.of(nonce)));
         // Sometimes the commitment of another instance.
         String committer = random.nextInt(16) == 0 ? instance(0, 0) : instance;
-        Hash commitment = Commitment.of(LedgerTestChain.CHAIN, topic, committer, secret.value(), secret.nonce());
+        Hash commitment = Commitment.of(LedgerTestChain.ID, topic, committer, secret.value(), secret.nonce());
         return new CommitBallot(instance, topic, commitment);
     }
 
@@ -215,18 +224,19 @@ final class RandomOperations {
         return new RevealBallot(instance, topic, random.nextInt(6) == 0 ? value() : secret.value(), secret.nonce());
     }
 
-    private PutValue put(int sender) {
+    private PutValue put(String instance) {
         Bytes value = random.nextInt(9) == 0 ? Bytes.of(new byte[random.nextInt(300)]) : small();
         Optional<Expected> expected = switch (random.nextInt(4)) {
             case 0 -> Optional.of(new Expected.Absent());
             case 1 -> Optional.of(new Expected.Present(small()));
             default -> Optional.empty();
         };
-        return new PutValue(key(sender), value, expected);
+        return new PutValue(key(instance), value, expected);
     }
 
-    private String key(int sender) {
-        return "key" + (random.nextInt(8) == 0 ? random.nextInt(SENDERS.size()) : sender) + "." + random.nextInt(6);
+    private String key(String instance) {
+        return (random.nextInt(8) == 0 ? anyOf(MEMBERS) : Names.member(instance).orElseThrow()) + "/key"
+                + random.nextInt(6);
     }
 
     private Bytes small() {

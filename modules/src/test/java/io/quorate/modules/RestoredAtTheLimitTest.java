@@ -3,6 +3,7 @@ package io.quorate.modules;
 import static io.quorate.modules.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.RestoredStateTest;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Electorate;
@@ -10,7 +11,6 @@ import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.modules.values.KvOperation.PutValue;
 import io.quorate.protocol.memory.MemoryState;
@@ -45,17 +45,17 @@ class RestoredAtTheLimitTest {
 
     @Test
     void aRestoredNodeGivesTheSameVerdictOnBothSidesOfTheLimit() {
-        chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
+        chain.register("anna/a", "anna/b");
         BlockTime first = chain.time().plus(Duration.ofHours(1));
         prepare(
                 DEADLINES,
                 i -> new OpenDecision(
-                        "timed" + i,
+                        "anna/timed" + i,
                         Poll.rules(
                                 new Electorate.Open(1),
                                 QuorumKind.PLURALITY,
                                 new BallotRule.Open(Optional.of(first.plus(Duration.ofSeconds(i)))))));
-        prepare(LONG_VOTES, i -> vote("a", "long" + i, "x".repeat(QuorumOperation.MAX_VOTE_BYTES)));
+        prepare(LONG_VOTES, i -> vote("anna/a", "anna/long" + i, "x".repeat(QuorumOperation.MAX_VOTE_BYTES)));
         SortedMap<StateKey, byte[]> restored = RestoredStateTest.restored(chain.entries(), chain.root());
 
         int votes = largest(LONG_VOTES, count -> executed(block(count, MARGIN_BYTES)) instanceof Execution);
@@ -80,7 +80,7 @@ class RestoredAtTheLimitTest {
             assertThat(chain.block(
                             chain.time(),
                             IntStream.range(from, from + 100)
-                                    .mapToObj(i -> chain.transaction(ANNA, operation.apply(i)))
+                                    .mapToObj(i -> transaction(operation.apply(i)))
                                     .toList()))
                     .hasOnlyElementsOfType(TransactionResult.Ok.class);
         }
@@ -89,13 +89,16 @@ class RestoredAtTheLimitTest {
     /** Closes the decisions with the latest deadlines, decides some with a long result, and stores a value. */
     private List<Transaction> block(int votes, int padding) {
         List<Operation> operations = new ArrayList<>();
-        IntStream.rangeClosed(1, CLOSED).forEach(i -> operations.add(vote("a", "timed" + (DEADLINES - i), "y")));
-        IntStream.range(0, votes).forEach(i -> operations.add(vote("b", "long" + i, "y")));
-        operations.add(new PutValue("padding", Bytes.of(new byte[padding]), Optional.empty()));
-        operations.add(new RegisterInstance("a"));
-        return operations.stream()
-                .map(operation -> chain.transaction(ANNA, operation))
-                .toList();
+        IntStream.rangeClosed(1, CLOSED)
+                .forEach(i -> operations.add(vote("anna/a", "anna/timed" + (DEADLINES - i), "y")));
+        IntStream.range(0, votes).forEach(i -> operations.add(vote("anna/b", "anna/long" + i, "y")));
+        operations.add(new PutValue("anna/padding", Bytes.of(new byte[padding]), Optional.empty()));
+        operations.add(new PutValue("anna/last", Bytes.of(new byte[0]), Optional.empty()));
+        return operations.stream().map(this::transaction).toList();
+    }
+
+    private Transaction transaction(Operation operation) {
+        return operation instanceof CastVote ? chain.ofVoter(operation) : chain.transaction(ANNA, operation);
     }
 
     private static Operation vote(String instance, String topic, String value) {
@@ -103,7 +106,7 @@ class RestoredAtTheLimitTest {
     }
 
     private Outcome executed(List<Transaction> block) {
-        return on(chain.entries(), block);
+        return chain.tryBlock(chain.time(), block);
     }
 
     private Outcome on(SortedMap<StateKey, byte[]> state, List<Transaction> block) {

@@ -7,6 +7,7 @@ import static io.quorate.modules.Poll.nonce;
 import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.FailureCode;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.LedgerQueries.Tally;
 import io.quorate.modules.ballots.Ballot;
@@ -63,23 +64,25 @@ class SecretBallotTest {
     @Test
     void eachBallotIsKeptWithItsCommitmentAndItsReveal() {
         Poll poll = poll();
-        Transaction commit = poll.chain.transaction(BEN, Poll.committing("a", "soup"));
+        Transaction commit = poll.chain.ofVoter(Poll.committing("a", "soup"));
         poll.chain.block(commit);
         poll.then(100);
-        Transaction reveal = poll.chain.transaction(BEN, Poll.revealing("a", "soup"));
+        Transaction reveal = poll.chain.ofVoter(Poll.revealing("a", "soup"));
         poll.chain.block(reveal);
 
         DecisionView view = poll.view();
         assertThat(view.sealedBallots())
                 .containsExactly(new SealedBallot(
-                        "a",
-                        BEN,
+                        "anna/a",
+                        LedgerTestChain.keyOf("anna/a"),
                         1,
                         commitment("a", "soup"),
                         poll.chain.height().plus(-1),
                         commit.id(),
                         Optional.of(new SealedBallot.Reveal("soup", poll.chain.height(), reveal.id()))));
-        assertThat(view.votes()).containsExactly(new Ballot("a", BEN, "soup", 1, poll.chain.height(), reveal.id()));
+        assertThat(view.votes())
+                .containsExactly(new Ballot(
+                        "anna/a", LedgerTestChain.keyOf("anna/a"), "soup", 1, poll.chain.height(), reveal.id()));
     }
 
     // ---- deadlines
@@ -112,16 +115,16 @@ class SecretBallotTest {
     @Test
     void aRevealIsWithheldUntilAFinalizedBlockReachesTheDeadlineOfCommits() {
         Poll poll = poll();
-        Transaction reveal = poll.chain.transaction(BEN, Poll.committing("b", "soup"), Poll.revealing("a", "soup"));
-        Transaction other = poll.chain.transaction(
-                BEN, Poll.committing("a", "soup"), new RevealBallot("a", "dinner", "soup", nonce("a")));
+        Transaction reveal = poll.chain.ofVoter(Poll.committing("b", "soup"), Poll.revealing("a", "soup"));
+        Transaction other = poll.chain.ofVoter(
+                Poll.committing("a", "soup"), new RevealBallot("anna/a", "dinner", "soup", nonce("a")));
 
         assertThat(poll.withheldAt(99, reveal)).contains("TOO_EARLY");
         assertThat(poll.withheldAt(100, reveal)).isEmpty();
         assertThat(poll.withheldAt(200, reveal)).isEmpty();
         // A node that is behind may not know the decision yet.
         assertThat(poll.withheldAt(200, other)).contains("NO_SUCH_DECISION");
-        assertThat(poll.withheldAt(0, poll.chain.transaction(BEN, Poll.committing("a", "soup"))))
+        assertThat(poll.withheldAt(0, poll.chain.ofVoter(Poll.committing("a", "soup"))))
                 .isEmpty();
     }
 
@@ -142,18 +145,18 @@ class SecretBallotTest {
         RevealBallot[] same =
                 Collections.nCopies(100, Poll.revealing("a", "soup")).toArray(RevealBallot[]::new);
         RevealBallot[] many = IntStream.rangeClosed(0, 16)
-                .mapToObj(number -> new RevealBallot("a", "topic" + number, "soup", nonce("a")))
+                .mapToObj(number -> new RevealBallot("anna/a", "topic" + number, "soup", nonce("a")))
                 .toArray(RevealBallot[]::new);
 
-        assertThat(poll.withheldAt(100, poll.chain.transaction(BEN, same))).isEmpty();
-        assertThat(poll.withheldAt(100, poll.chain.transaction(BEN, many))).contains("TOO_MANY_REVEALS");
+        assertThat(poll.withheldAt(100, poll.chain.ofVoter(same))).isEmpty();
+        assertThat(poll.withheldAt(100, poll.chain.ofVoter(many))).contains("TOO_MANY_REVEALS");
     }
 
     @Test
     void aRevealInAnOpenBallotIsNotWithheld() {
         Poll poll = Poll.of("a").open(rules(listed("a"), QuorumKind.PLURALITY));
 
-        assertThat(poll.withheldAt(0, poll.chain.transaction(BEN, Poll.revealing("a", "soup"))))
+        assertThat(poll.withheldAt(0, poll.chain.ofVoter(Poll.revealing("a", "soup"))))
                 .isEmpty();
     }
 
@@ -176,7 +179,7 @@ class SecretBallotTest {
 
         poll.then(100);
         assertThat(poll.refusedReveal("a", "stew")).isEqualTo(FailureCode.INVALID_REVEAL);
-        assertThat(poll.chain.fail(BEN, new RevealBallot("a", Poll.TOPIC, "soup", nonce("b"))))
+        assertThat(poll.chain.refused(new RevealBallot("anna/a", Poll.TOPIC, "soup", nonce("b"))))
                 .isEqualTo(FailureCode.INVALID_REVEAL);
         poll.reveal("a=soup");
         assertThat(poll.refusedReveal("a", "soup")).isEqualTo(FailureCode.ALREADY_VOTED);
@@ -186,12 +189,12 @@ class SecretBallotTest {
     @Test
     void aCopiedCommitmentCannotBeRevealed() {
         Poll poll = poll();
-        poll.chain.succeed(BEN, Poll.committing("a", "soup"));
-        poll.chain.succeed(BEN, new CommitBallot("b", Poll.TOPIC, commitment("a", "soup")));
+        poll.chain.cast(Poll.committing("a", "soup"));
+        poll.chain.cast(new CommitBallot("anna/b", Poll.TOPIC, commitment("a", "soup")));
 
         poll.then(100).reveal("a=soup");
         for (Bytes nonce : List.of(nonce("a"), nonce("b"))) {
-            assertThat(poll.chain.fail(BEN, new RevealBallot("b", Poll.TOPIC, "soup", nonce)))
+            assertThat(poll.chain.refused(new RevealBallot("anna/b", Poll.TOPIC, "soup", nonce)))
                     .isEqualTo(FailureCode.INVALID_REVEAL);
         }
     }
@@ -199,10 +202,8 @@ class SecretBallotTest {
     @Test
     void aCommitmentOfAnotherDecisionCannotBeRevealed() {
         Poll poll = poll();
-        poll.chain.succeed(
-                BEN,
-                new CommitBallot(
-                        "a", Poll.TOPIC, Commitment.of(LedgerTestChain.CHAIN, "dinner", "a", "soup", nonce("a"))));
+        poll.chain.cast(new CommitBallot(
+                "anna/a", Poll.TOPIC, Commitment.of(LedgerTestChain.ID, "dinner", "anna/a", "soup", nonce("a"))));
 
         poll.then(100);
         assertThat(poll.refusedReveal("a", "soup")).isEqualTo(FailureCode.INVALID_REVEAL);
@@ -351,22 +352,22 @@ class SecretBallotTest {
 
         assertThat(poll.chain.events(QuorumEvents.BALLOT_COMMITTED))
                 .extracting(event -> event.fields().get("instanceId"))
-                .containsExactly("a", "b", "c");
+                .containsExactly("anna/a", "anna/b", "anna/c");
         assertThat(poll.chain.events(QuorumEvents.VOTE_CAST))
                 .extracting(event ->
                         event.fields().get("instanceId") + event.fields().get("voteCount"))
-                .containsExactly("b1", "a2", "c3");
+                .containsExactly("anna/b1", "anna/a2", "anna/c3");
     }
 
     @Test
-    void commitmentsAndRevealsAreChargedToTheirSender() {
+    void commitmentsAndRevealsAreChargedToTheirMember() {
         Poll poll = poll();
-        long before = poll.chain.queries().usage(BEN).bytes();
+        long before = poll.chain.queries().usage("anna").bytes();
         poll.commit("a=soup");
-        assertThat(poll.chain.queries().usage(BEN).bytes()).isEqualTo(before + 64 + 1 + 32);
+        assertThat(poll.chain.queries().usage("anna").bytes()).isEqualTo(before + 64 + "anna/a".length() + 32);
 
         poll.then(100).reveal("a=soup");
-        assertThat(poll.chain.queries().usage(BEN).bytes()).isEqualTo(before + 64 + 1 + 32 + 4);
+        assertThat(poll.chain.queries().usage("anna").bytes()).isEqualTo(before + 64 + "anna/a".length() + 32 + 4);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.BEN;
 import static io.quorate.modules.Poll.listed;
 import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.FailureCode;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
@@ -28,16 +28,15 @@ class SupermajorityTest {
         LedgerTestChain chain = LedgerTestChain.fresh();
         chain.succeed(
                 LedgerTestChain.ANNA,
-                new QuorumOperation.OpenDecision("t", rules(new Electorate.Open(total), QuorumKind.SUPERMAJORITY)));
+                new QuorumOperation.OpenDecision(
+                        "anna/t", rules(new Electorate.Open(total), QuorumKind.SUPERMAJORITY)));
         for (int i = 1; i <= needed; i++) {
-            QuorumResult.Voted voted = (QuorumResult.Voted) chain.succeed(
-                    BEN,
-                    new QuorumOperation.RegisterInstance("i" + i),
-                    new CastVote("i" + i, "t", "v", Optional.empty()));
+            QuorumResult.Voted voted = (QuorumResult.Voted)
+                    chain.register("anna/i" + i).cast(new CastVote("anna/i" + i, "anna/t", "v", Optional.empty()));
             assertThat(voted.quorum()).isEqualTo(needed);
             assertThat(voted.quorumReached()).isEqualTo(i == needed);
         }
-        assertThat(chain.decision("t").orElseThrow().result()).contains("v");
+        assertThat(chain.decision("anna/t").orElseThrow().result()).contains("v");
     }
 
     @ParameterizedTest(name = "{0}: {1} {2}")
@@ -68,10 +67,9 @@ class SupermajorityTest {
                 .containsExactly(new Event(
                         QuorumEvents.DECISION_CLOSED,
                         new TreeMap<>(Map.of(
-                                "decision", "lunch", "status", "NO_CONSENSUS", "voteCount", "5", "quorum", "4"))));
+                                "decision", Poll.TOPIC, "status", "NO_CONSENSUS", "voteCount", "5", "quorum", "4"))));
         assertThat(poll.chain.events(QuorumEvents.DECISION_MADE)).isEmpty();
-        assertThat(poll.chain.queries().usage(LedgerTestChain.ANNA).openDecisions())
-                .isZero();
+        assertThat(poll.chain.queries().usage("anna").openDecisions()).isZero();
         assertThat(poll.chain.queries().summary().decided()).isZero();
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.modules;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.DecisionRules;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  * @param closed the time of the block that recorded the closing, if there is one
  */
 record TopicModel(
-        PublicKey opener,
+        String opener,
         DecisionRules rules,
         Map<String, BigInteger> weights,
         List<Act> acts,
@@ -34,9 +33,9 @@ record TopicModel(
         boolean pruned,
         boolean dropped) {
     /** A vote or commitment. The value is empty until it is revealed. */
-    record Act(PublicKey sender, String instance, Optional<Hash> commitment, Optional<String> value) {}
+    record Act(String sender, String instance, Optional<Hash> commitment, Optional<String> value) {}
 
-    static TopicModel opened(PublicKey opener, DecisionRules rules, Map<String, BigInteger> weights) {
+    static TopicModel opened(String opener, DecisionRules rules, Map<String, BigInteger> weights) {
         return new TopicModel(opener, rules, weights, List.of(), List.of(), Optional.empty(), false, false);
     }
 
@@ -75,8 +74,11 @@ record TopicModel(
         return acts.stream().filter(act -> act.instance().equals(instance)).findFirst();
     }
 
-    boolean mayVote(String instance) {
-        return weights.isEmpty() || weights.containsKey(instance);
+    boolean mayVote(String topic, String instance) {
+        if (!weights.isEmpty()) {
+            return weights.containsKey(instance);
+        }
+        return LedgerModel.isShared(topic) || LedgerModel.member(instance).equals(LedgerModel.member(opener));
     }
 
     /** The votes with a known value, in order. */

@@ -6,8 +6,8 @@ import static io.quorate.modules.Poll.listed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.quorate.chain.module.Operation;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.chain.FailureCode;
+import io.quorate.chain.MemberChain;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.LedgerQueries.Tally;
 import io.quorate.modules.ballots.BallotRule;
@@ -19,7 +19,6 @@ import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
@@ -36,37 +35,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ledger.md, Decisions: the weight of votes. */
 class WeightingTest {
-    private static final PublicKey ALICE = LedgerTestChain.key("alice account");
-    private static final PublicKey BOB = LedgerTestChain.key("bob account");
-    private static final PublicKey NOBODY = LedgerTestChain.key("nobody");
-
     private static DecisionRules rules(QuorumKind quorum, Weighting weighting, String... ids) {
         return new DecisionRules(listed(ids), quorum, weighting, BallotRule.withoutDeadline());
     }
 
     private static LedgerTestChain chain(long alice, long bob, long granted) {
         LedgerTerms limits = new LedgerTerms(
-                2_000,
                 1_000,
                 1_000,
                 1 << 20,
                 Duration.ZERO,
-                List.of(new LedgerTerms.Weight(ANNA, granted), new LedgerTerms.Weight(BEN, 1)));
+                List.of(
+                        new LedgerTerms.Weight(LedgerTestChain.keyOf("anna/i"), granted),
+                        new LedgerTerms.Weight(LedgerTestChain.keyOf("ben/i"), 1)));
         LedgerTestChain chain = new LedgerTestChain(limits, alice, bob, 1);
-        chain.succeed(ALICE, new RegisterInstance("alice"));
-        chain.succeed(BOB, new RegisterInstance("bob"));
-        chain.succeed(ANNA, new RegisterInstance("anna"));
-        chain.succeed(BEN, new RegisterInstance("ben"));
+        chain.register("alice/i", "bob/i", "anna/i", "ben/i");
         return chain;
     }
 
-    private static Status vote(LedgerTestChain chain, PublicKey sender, String instance, String value) {
-        return ((QuorumResult.Voted) chain.succeed(sender, new CastVote(instance, "t", value, Optional.empty())))
-                .status();
+    private static Status vote(LedgerTestChain chain, String instance, String value) {
+        return ((QuorumResult.Voted) chain.cast(new CastVote(instance, "ben/t", value, Optional.empty()))).status();
     }
 
     private static DecisionView view(LedgerTestChain chain) {
-        return chain.decision("t").orElseThrow();
+        return chain.decision("ben/t").orElseThrow();
     }
 
     @Test
@@ -74,14 +66,15 @@ class WeightingTest {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                new OpenDecision(
+                        "ben/t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
         assertThat(view(chain).electors())
                 .containsExactly(
-                        new Elector("alice", 30),
-                        new Elector("anna", 7),
-                        new Elector("ben", 1),
-                        new Elector("bob", 20));
+                        new Elector("alice/i", 30),
+                        new Elector("anna/i", 7),
+                        new Elector("ben/i", 1),
+                        new Elector("bob/i", 20));
         assertThat(view(chain).rules().electors().weight()).isEqualTo(58);
     }
 
@@ -90,14 +83,16 @@ class WeightingTest {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice", "bob", "anna", "ben")));
+                new OpenDecision(
+                        "ben/t",
+                        rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
         assertThat(view(chain).electors())
                 .containsExactly(
-                        new Elector("alice", 30),
-                        new Elector("anna", 7),
-                        new Elector("ben", 1),
-                        new Elector("bob", 20));
+                        new Elector("alice/i", 30),
+                        new Elector("anna/i", 7),
+                        new Elector("ben/i", 1),
+                        new Elector("bob/i", 20));
     }
 
     @Test
@@ -105,13 +100,12 @@ class WeightingTest {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                new OpenDecision(
+                        "ben/t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
-        vote(chain, BEN, "ben", "x");
-        vote(chain, ANNA, "anna", "x");
-        assertThat(vote(chain, BOB, "bob", "y"))
-                .as("the quorum counts instances")
-                .isEqualTo(Status.DECIDED);
+        vote(chain, "ben/i", "x");
+        vote(chain, "anna/i", "x");
+        assertThat(vote(chain, "bob/i", "y")).as("the quorum counts instances").isEqualTo(Status.DECIDED);
         assertThat(view(chain).result()).contains("y");
         assertThat(view(chain).tally()).containsExactly(new Tally("x", 8), new Tally("y", 20));
     }
@@ -121,27 +115,29 @@ class WeightingTest {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision("t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                new OpenDecision(
+                        "ben/t",
+                        rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
         assertThat(view(chain).rules().required()).isEqualTo(39);
-        vote(chain, ALICE, "alice", "x");
-        assertThat(vote(chain, ANNA, "anna", "x")).isEqualTo(Status.OPEN);
-        assertThat(vote(chain, BEN, "ben", "x")).isEqualTo(Status.OPEN);
-        assertThat(vote(chain, BOB, "bob", "x")).isEqualTo(Status.DECIDED);
+        vote(chain, "alice/i", "x");
+        assertThat(vote(chain, "anna/i", "x")).isEqualTo(Status.OPEN);
+        assertThat(vote(chain, "ben/i", "x")).isEqualTo(Status.OPEN);
+        assertThat(vote(chain, "bob/i", "x")).isEqualTo(Status.DECIDED);
     }
 
     @Test
     void oneHeavyVoteCanDecideOrBlockASupermajority() {
         LedgerTestChain chain = chain(40, 20, 1);
-        chain.succeed(BEN, new OpenDecision("t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice", "bob")));
-        assertThat(vote(chain, ALICE, "alice", "x"))
-                .as("40 of 60 is two thirds")
-                .isEqualTo(Status.DECIDED);
+        chain.succeed(
+                BEN, new OpenDecision("ben/t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i")));
+        assertThat(vote(chain, "alice/i", "x")).as("40 of 60 is two thirds").isEqualTo(Status.DECIDED);
 
         LedgerTestChain other = chain(39, 20, 1);
-        other.succeed(BEN, new OpenDecision("t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice", "bob")));
-        assertThat(vote(other, ALICE, "alice", "x")).as("39 of 59 is not").isEqualTo(Status.OPEN);
-        assertThat(vote(other, BOB, "bob", "y")).isEqualTo(Status.NO_CONSENSUS);
+        other.succeed(
+                BEN, new OpenDecision("ben/t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i")));
+        assertThat(vote(other, "alice/i", "x")).as("39 of 59 is not").isEqualTo(Status.OPEN);
+        assertThat(vote(other, "bob/i", "y")).isEqualTo(Status.NO_CONSENSUS);
     }
 
     /** Of values that tie by weight, the one that reached that weight first. */
@@ -150,11 +146,12 @@ class WeightingTest {
         LedgerTestChain chain = chain(5, 2, 3);
         chain.succeed(
                 BEN,
-                new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                new OpenDecision(
+                        "ben/t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
-        vote(chain, ANNA, "anna", "y");
-        vote(chain, ALICE, "alice", "x");
-        assertThat(vote(chain, BOB, "bob", "y")).isEqualTo(Status.DECIDED);
+        vote(chain, "anna/i", "y");
+        vote(chain, "alice/i", "x");
+        assertThat(vote(chain, "bob/i", "y")).isEqualTo(Status.DECIDED);
         assertThat(view(chain).tally()).containsExactly(new Tally("y", 5), new Tally("x", 5));
         assertThat(view(chain).result()).contains("x");
     }
@@ -163,14 +160,14 @@ class WeightingTest {
     void aMajorityCountsWeightNotInstances() {
         LedgerTestChain chain = chain(28, 20, 7);
         chain.succeed(
-                BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                BEN,
+                new OpenDecision(
+                        "ben/t", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
-        assertThat(vote(chain, ALICE, "alice", "x")).as("28 of 56 is only half").isEqualTo(Status.OPEN);
-        assertThat(vote(chain, BOB, "bob", "y")).isEqualTo(Status.OPEN);
-        assertThat(vote(chain, ANNA, "anna", "y"))
-                .as("three of four have voted")
-                .isEqualTo(Status.OPEN);
-        assertThat(vote(chain, BEN, "ben", "x")).isEqualTo(Status.DECIDED);
+        assertThat(vote(chain, "alice/i", "x")).as("28 of 56 is only half").isEqualTo(Status.OPEN);
+        assertThat(vote(chain, "bob/i", "y")).isEqualTo(Status.OPEN);
+        assertThat(vote(chain, "anna/i", "y")).as("three of four have voted").isEqualTo(Status.OPEN);
+        assertThat(vote(chain, "ben/i", "x")).isEqualTo(Status.DECIDED);
         assertThat(view(chain).result()).contains("x");
     }
 
@@ -179,18 +176,21 @@ class WeightingTest {
     void anElectorWithoutWeightIsListedWithWeightZero(Weighting weighting) {
         LedgerTestChain chain = chainWithWeightless();
 
-        chain.succeed(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "alice", "n1", "n2")));
+        chain.succeed(
+                BEN, new OpenDecision("ben/t", rules(QuorumKind.MAJORITY, weighting, "alice/i", "ben/n1", "ben/n2")));
 
         assertThat(view(chain).electors())
-                .as("two instances of one key share no weight if it has none")
-                .containsExactly(new Elector("alice", 5), new Elector("n1", 0), new Elector("n2", 0));
+                .as("two instances of one member share no weight if it has none")
+                .containsExactly(new Elector("alice/i", 5), new Elector("ben/n1", 0), new Elector("ben/n2", 0));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"STAKE", "EFFECTIVE"})
     void aListWithoutAnyWeightIsRefused(Weighting weighting) {
         assertThat(chainWithWeightless()
-                        .fail(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "n1", "n2"))))
+                        .fail(
+                                BEN,
+                                new OpenDecision("ben/t", rules(QuorumKind.MAJORITY, weighting, "ben/n1", "ben/n2"))))
                 .isEqualTo(FailureCode.NO_WEIGHT);
     }
 
@@ -198,13 +198,15 @@ class WeightingTest {
     @EnumSource(names = {"PLURALITY", "MAJORITY", "SUPERMAJORITY"})
     void votesWithoutWeightAreRecordedButDecideNothing(QuorumKind quorum) {
         LedgerTestChain chain = chainWithWeightless();
-        chain.succeed(BEN, new OpenDecision("t", rules(quorum, Weighting.STAKE, "alice", "n1", "n2", "n3")));
+        chain.succeed(
+                BEN,
+                new OpenDecision("ben/t", rules(quorum, Weighting.STAKE, "alice/i", "ben/n1", "ben/n2", "ben/n3")));
 
-        for (String instance : List.of("n1", "n2", "n3")) {
-            assertThat(vote(chain, NOBODY, instance, "x")).isEqualTo(Status.OPEN);
+        for (String instance : List.of("ben/n1", "ben/n2", "ben/n3")) {
+            assertThat(vote(chain, instance, "x")).isEqualTo(Status.OPEN);
         }
 
-        assertThat(vote(chain, ALICE, "alice", "y")).isEqualTo(Status.DECIDED);
+        assertThat(vote(chain, "alice/i", "y")).isEqualTo(Status.DECIDED);
         assertThat(view(chain).result()).contains("y");
         assertThat(view(chain).tally()).containsExactly(new Tally("x", 0), new Tally("y", 5));
     }
@@ -213,31 +215,32 @@ class WeightingTest {
     @EnumSource(names = {"PLURALITY", "MAJORITY", "SUPERMAJORITY"})
     void electorsWithoutWeightCannotBlockAResultByAbstaining(QuorumKind quorum) {
         LedgerTestChain chain = chainWithWeightless();
-        chain.succeed(BEN, new OpenDecision("t", rules(quorum, Weighting.STAKE, "alice", "bob", "n1", "n2", "n3")));
+        chain.succeed(
+                BEN,
+                new OpenDecision(
+                        "ben/t", rules(quorum, Weighting.STAKE, "alice/i", "bob/i", "ben/n1", "ben/n2", "ben/n3")));
 
-        assertThat(vote(chain, BOB, "bob", "x")).isEqualTo(Status.OPEN);
-        assertThat(vote(chain, ALICE, "alice", "x")).isEqualTo(Status.DECIDED);
+        assertThat(vote(chain, "bob/i", "x")).isEqualTo(Status.OPEN);
+        assertThat(vote(chain, "alice/i", "x")).isEqualTo(Status.DECIDED);
     }
 
     /** Alice weighs 5 and Bob 2. The instances n1, n2 and n3 have no weight. */
     private static LedgerTestChain chainWithWeightless() {
         LedgerTestChain chain = chain(5, 2, 3);
-        List.of("n1", "n2", "n3").forEach(instance -> chain.succeed(NOBODY, new RegisterInstance(instance)));
+        chain.register("ben/n1", "ben/n2", "ben/n3");
         return chain;
     }
 
     @ParameterizedTest
     @EnumSource(names = {"STAKE", "EFFECTIVE"})
-    void aListThatCountsAStakeOrAGrantTwiceIsRefused(Weighting weighting) {
+    void aListThatCountsAStakeTwiceIsRefused(Weighting weighting) {
         LedgerTestChain chain = chain(5, 2, 3);
-        chain.succeed(ALICE, new RegisterInstance("twin"));
-        chain.succeed(ANNA, new RegisterInstance("double"));
+        chain.register("alice/twin");
 
         assertThat(chain.fail(
-                        BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "alice", "bob", "twin"))))
-                .isEqualTo(FailureCode.SHARED_WEIGHT);
-        assertThat(chain.fail(
-                        BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "anna", "bob", "double"))))
+                        BEN,
+                        new OpenDecision(
+                                "ben/t", rules(QuorumKind.MAJORITY, weighting, "alice/i", "bob/i", "alice/twin"))))
                 .isEqualTo(FailureCode.SHARED_WEIGHT);
     }
 
@@ -245,41 +248,43 @@ class WeightingTest {
 
     @Test
     void weightsAreReadWhenTheDecisionOpens() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
-        for (String name : List.of("a", "b", "c", "d")) {
-            chain.succeed(name, new RegisterInstance("i" + name));
-        }
-        chain.succeed("a", new OpenDecision("before", rules(QuorumKind.PLURALITY, Weighting.STAKE, "ia", "id")));
-        chain.succeed("a", new OpenDecision("ready", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "id")));
+        LedgerTestChain chain = chain(1_000, 1_000, 1);
+        chain.succeed(
+                BEN, new OpenDecision("ben/before", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i")));
+        chain.succeed(
+                BEN,
+                new OpenDecision("ben/ready", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
 
-        chain.accuse(chain.equivocation("d", new Epoch(1), 7));
-        chain.succeed("a", new OpenDecision("after", rules(QuorumKind.PLURALITY, Weighting.STAKE, "ia", "id")));
-        chain.succeed("a", new OpenDecision("jailed", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "id")));
+        chain.accuse(chain.equivocation("bob", new Epoch(1), 7));
+        chain.succeed(
+                BEN, new OpenDecision("ben/after", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i")));
+        chain.succeed(
+                BEN,
+                new OpenDecision("ben/jailed", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
 
-        assertThat(weights(chain, "before")).containsExactly(1_000L, 1_000L);
-        assertThat(weights(chain, "ready")).containsExactly(1_000L, 1_000L);
-        assertThat(weights(chain, "after")).as("a twentieth was slashed").containsExactly(1_000L, 950L);
-        assertThat(weights(chain, "jailed"))
+        assertThat(weights(chain, "ben/before")).containsExactly(1_000L, 1_000L);
+        assertThat(weights(chain, "ben/ready")).containsExactly(1_000L, 1_000L);
+        assertThat(weights(chain, "ben/after")).as("a twentieth was slashed").containsExactly(1_000L, 950L);
+        assertThat(weights(chain, "ben/jailed"))
                 .as("a jailed validator has no weight")
                 .containsExactly(1_000L, 0L);
     }
 
     @Test
     void theEffectiveWeightIsStakeTimesReputationTimesAge() {
-        StakingChain chain = StakingChain.of(Staking.DEFAULT, 1_000, 1_000);
-        chain.succeed("a", new RegisterInstance("ia"));
-        chain.succeed("b", new RegisterInstance("ib"));
+        LedgerTestChain chain = chain(1_000, 1_000, 1);
         for (int epoch = 0; epoch < 3; epoch++) {
-            chain.blocksBy("a", 20);
+            chain.blocksBy("alice", 20);
             chain.endEpoch();
         }
-        chain.succeed("a", new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "ib")));
+        chain.succeed(
+                BEN, new OpenDecision("ben/t", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
 
-        assertThat(chain.accountOf("b").score().reputation())
+        assertThat(chain.accountOf("bob").score().reputation())
                 .as("b made no blocks")
                 .isLessThan(10_000);
-        assertThat(weights(chain, "t"))
-                .containsExactlyElementsOf(Stream.of("a", "b")
+        assertThat(weights(chain, "ben/t"))
+                .containsExactlyElementsOf(Stream.of("alice", "bob")
                         .map(name -> chain.accountOf(name).score().weight(new VotingPower(1_000), Staking.DEFAULT))
                         .toList())
                 .isNotEqualTo(List.of(1_000L, 1_000L));
@@ -287,32 +292,31 @@ class WeightingTest {
 
     @Test
     void theEffectiveWeightIsConstantWithinAnEpoch() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
-        chain.succeed("a", new RegisterInstance("ia"));
-        chain.approve(chain.propose(StakingChain.setStake("a", 1_500)), "a", "b", "c");
-        chain.succeed("a", new OpenDecision("stake", rules(QuorumKind.MAJORITY, Weighting.STAKE, "ia")));
-        chain.succeed("a", new OpenDecision("now", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "ia")));
-        chain.succeed("a", StakingChain.rotation("a", StakingChain.votes("a"), StakingChain.votes("a2")));
-        chain.succeed("a", new OpenDecision("rotating", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia")));
+        LedgerTestChain chain = chain(1_000, 1_000, 1);
+        chain.approve(chain.propose(MemberChain.setStake("alice", 1_500)), "alice", "bob");
+        chain.succeed(BEN, new OpenDecision("ben/stake", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice/i")));
+        chain.succeed(BEN, new OpenDecision("ben/now", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "alice/i")));
+        chain.succeed(
+                LedgerTestChain.operator("alice"),
+                MemberChain.rotation("alice", MemberChain.votes("alice"), MemberChain.votes("a2")));
+        chain.succeed(
+                BEN, new OpenDecision("ben/rotating", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i")));
 
-        assertThat(weights(chain, "stake")).containsExactly(1_500L);
-        assertThat(weights(chain, "now")).containsExactly(1_000L);
-        assertThat(weights(chain, "rotating")).containsExactly(1_000L);
+        assertThat(weights(chain, "ben/stake")).containsExactly(1_500L);
+        assertThat(weights(chain, "ben/now")).containsExactly(1_000L);
+        assertThat(weights(chain, "ben/rotating")).containsExactly(1_000L);
         chain.endEpoch();
-        chain.succeed("a", new OpenDecision("later", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia")));
-        long weight = chain.set(chain.epoch())
-                .get(chain.set(chain.epoch())
-                        .indexOf(StakingChain.votes("a2").publicKey())
-                        .orElseThrow())
+        chain.succeed(BEN, new OpenDecision("ben/later", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i")));
+        long weight = chain.set()
+                .get(chain.set().indexOf(MemberChain.votes("a2").publicKey()).orElseThrow())
                 .leaderWeight();
-        assertThat(weights(chain, "later")).containsExactly(weight);
+        assertThat(weights(chain, "ben/later")).containsExactly(weight);
     }
 
-    private static List<Long> weights(StakingChain chain, String topic) {
-        return new LedgerQueries(chain.queries().state())
-                .decision(topic, chain.time()).orElseThrow().electors().stream()
-                        .map(Elector::weight)
-                        .toList();
+    private static List<Long> weights(LedgerTestChain chain, String topic) {
+        return chain.decision(topic).orElseThrow().electors().stream()
+                .map(Elector::weight)
+                .toList();
     }
 
     // ---- extreme weights
@@ -323,34 +327,30 @@ class WeightingTest {
         LedgerTestChain chain = chain(huge, 2, (1L << 60) - 1);
         chain.succeed(
                 BEN,
-                new OpenDecision("t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                new OpenDecision(
+                        "ben/t",
+                        rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
         long total = huge + 2 + (1L << 60);
         assertThat(view(chain).rules().electors().weight()).isEqualTo(total);
 
-        assertThat(vote(chain, ALICE, "alice", "x"))
-                .as("2^61 - 3 of 3 * 2^60 - 1")
-                .isEqualTo(Status.OPEN);
-        assertThat(vote(chain, BEN, "ben", "y")).isEqualTo(Status.OPEN);
-        assertThat(vote(chain, BOB, "bob", "x")).as("2^61 - 1").isEqualTo(Status.OPEN);
-        assertThat(vote(chain, ANNA, "anna", "y")).isEqualTo(Status.NO_CONSENSUS);
+        assertThat(vote(chain, "alice/i", "x")).as("2^61 - 3 of 3 * 2^60 - 1").isEqualTo(Status.OPEN);
+        assertThat(vote(chain, "ben/i", "y")).isEqualTo(Status.OPEN);
+        assertThat(vote(chain, "bob/i", "x")).as("2^61 - 1").isEqualTo(Status.OPEN);
+        assertThat(vote(chain, "anna/i", "y")).isEqualTo(Status.NO_CONSENSUS);
     }
 
     @Test
     void aThousandMaximumWeightsAreRefusedWithoutOverflow() {
         LedgerTestChain chain = chain(VotingPower.LIMIT - 2, 1, 1);
-        List<String> ids =
-                Stream.iterate(0, i -> i + 1).limit(1_000).map(i -> "i" + i).toList();
-        for (int from = 0; from < 1_000; from += 250) {
-            chain.succeed(
-                    ALICE,
-                    ids.subList(from, from + 250).stream()
-                            .map(RegisterInstance::new)
-                            .toArray(Operation[]::new));
-        }
+        List<String> ids = Stream.iterate(0, i -> i + 1)
+                .limit(1_000)
+                .map(i -> "alice/i" + i)
+                .toList();
+        chain.register(ids);
         assertThat(chain.fail(
                         BEN,
                         new OpenDecision(
-                                "t",
+                                "ben/t",
                                 new DecisionRules(
                                         new Electorate.Listed(ids),
                                         QuorumKind.PLURALITY,
@@ -368,7 +368,6 @@ class WeightingTest {
 
     private static LedgerTerms granting(long... weights) {
         return new LedgerTerms(
-                1,
                 1,
                 1,
                 1,

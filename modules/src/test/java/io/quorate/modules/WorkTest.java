@@ -4,6 +4,7 @@ import static io.quorate.modules.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.DecisionRules;
@@ -13,7 +14,6 @@ import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -22,9 +22,6 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.ValidatorIndex;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -36,42 +33,39 @@ import org.junit.jupiter.api.Test;
  */
 class WorkTest {
     private static final DecisionRules LISTED = new DecisionRules(
-            new Electorate.Listed(List.of("a", "b", "c", "d")),
+            Poll.listed("a", "b", "c", "d"),
             QuorumKind.SUPERMAJORITY,
             Weighting.EQUAL,
             new BallotRule.Open(Optional.of(new BlockTime(Long.MAX_VALUE))));
 
-    private final LedgerTestChain chain = LedgerTestChain.fresh();
+    private final LedgerTestChain chain = LedgerTestChain.fresh().register(Poll.ids("a", "b", "c", "d"));
 
     /** The number of entries that operations use, without those of an empty block and of a transaction itself. */
     private record Work(int leaves, int derived, int read) {}
 
-    private Work work(Operation... operations) {
-        Work none = execute(List.of(new byte[] {99}));
-        Work all = execute(Arrays.stream(operations).map(Operation::encode).toList());
+    private Work work(Operation operation) {
+        PublicKey sender = operation instanceof OpenDecision
+                ? ANNA
+                : chain.ofVoter(operation).sender();
+        Work none = execute(sender, List.of(new byte[] {99}));
+        Work all = execute(sender, List.of(operation.encode()));
         return new Work(all.leaves - none.leaves, all.derived - none.derived, all.read - none.read);
     }
 
-    private Work execute(List<byte[]> operations) {
+    private Work execute(PublicKey sender, List<byte[]> operations) {
         TreeSet<StateKey> read = new TreeSet<>();
         ReadableState state = chain.state();
         ReadableState counting = key -> {
             read.add(key);
             return state.get(key);
         };
-        BlockContext context = new BlockContext(
-                chain.height().plus(1),
-                new Epoch(1),
-                new BlockTime(chain.time().millis() + 1_000),
-                LedgerTestChain.genesis(chain.time()).validators(),
-                new ValidatorIndex(0),
-                false);
+        BlockContext context = chain.context(new BlockTime(chain.time().millis() + 1_000));
         BlockTime expiry = chain.time().plus(LedgerTestChain.MINUTE);
         Execution execution = (Execution) chain.ledger()
                 .execute(
                         MerkleState.of(counting, chain.state().readTree(tree -> tree)),
                         context,
-                        List.of(chain.transactionOf(ANNA, expiry, operations)));
+                        List.of(chain.transactionOf(sender, expiry, operations)));
         List<StateKey> written = execution.changes().entries().keySet().stream().toList();
 
         int leaves = (int) written.stream().filter(StateKey::isProven).count();
@@ -80,67 +74,55 @@ class WorkTest {
 
     @Test
     void aVoteWritesThreeLeavesWhateverTheNumberOfVotes() {
-        for (String id : List.of("a", "b", "c", "d")) {
-            chain.succeed(ANNA, new RegisterInstance(id));
-        }
-        chain.succeed(ANNA, vote("a", Optional.of(9)));
+        chain.cast(vote("a", Optional.of(9)));
 
         // Leaves: the decision, the vote and the sender's usage.
         Work second = work(vote("b", Optional.empty()));
         assertThat(second).isEqualTo(new Work(3, 0, 4));
-        chain.succeed(ANNA, vote("b", Optional.empty()), vote("c", Optional.empty()));
+        chain.cast(vote("b", Optional.empty()), vote("c", Optional.empty()));
         assertThat(work(vote("d", Optional.empty()))).isEqualTo(second);
     }
 
     @Test
     void aVoteInAListedElectorateReadsOneMoreEntry() {
-        for (String id : List.of("a", "b", "c", "d")) {
-            chain.succeed(ANNA, new RegisterInstance(id));
-        }
-        chain.succeed(ANNA, new OpenDecision("t", LISTED));
+        chain.succeed(ANNA, new OpenDecision("anna/t", LISTED));
 
         assertThat(work(vote("b", Optional.empty()))).isEqualTo(new Work(3, 0, 4));
     }
 
     @Test
     void commitAndRevealWriteThreeLeavesEach() {
-        chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
         BlockTime commits = new BlockTime(chain.time().millis() + 10_000);
         chain.succeed(
                 ANNA,
                 new OpenDecision(
-                        "t",
+                        "anna/t",
                         new DecisionRules(
                                 new Electorate.Open(3),
                                 QuorumKind.PLURALITY,
                                 Weighting.EQUAL,
                                 new BallotRule.Secret(commits, new BlockTime(Long.MAX_VALUE)))));
         Bytes nonce = Bytes.of(new byte[32]);
-        CommitBallot commit = new CommitBallot("a", "t", Commitment.of(LedgerTestChain.CHAIN, "t", "a", "v", nonce));
+        CommitBallot commit =
+                new CommitBallot("anna/a", "anna/t", Commitment.of(LedgerTestChain.ID, "anna/t", "anna/a", "v", nonce));
         assertThat(work(commit)).isEqualTo(new Work(3, 0, 3));
 
-        chain.succeed(ANNA, commit, new CommitBallot("b", "t", commit.commitment()));
+        chain.cast(commit, new CommitBallot("anna/b", "anna/t", commit.commitment()));
         chain.nextAt(commits);
         chain.block();
-        assertThat(work(new RevealBallot("a", "t", "v", nonce))).isEqualTo(new Work(3, 0, 3));
+        assertThat(work(new RevealBallot("anna/a", "anna/t", "v", nonce))).isEqualTo(new Work(3, 0, 3));
     }
 
     @Test
     void aListedElectorateWritesALeafForEachElector() {
-        chain.succeed(
-                ANNA,
-                Arrays.stream(new String[] {"a", "b", "c", "d"})
-                        .map(RegisterInstance::new)
-                        .toArray(Operation[]::new));
-
         // The decision, its number, the usage and the totals; the list and four electors; the deadline and its index.
-        Work listed = work(new OpenDecision("t", LISTED));
+        Work listed = work(new OpenDecision("anna/t", LISTED));
         assertThat(listed.leaves()).isEqualTo(11);
-        assertThat(work(new OpenDecision("t", DecisionRules.ofFirst(3))).leaves())
+        assertThat(work(new OpenDecision("anna/t", DecisionRules.ofFirst(3))).leaves())
                 .isEqualTo(4);
     }
 
     private static CastVote vote(String instance, Optional<Integer> total) {
-        return new CastVote(instance, "t", "v", total);
+        return new CastVote(Poll.id(instance), "anna/t", "v", total);
     }
 }

@@ -38,6 +38,9 @@ import org.junit.jupiter.api.DynamicTest;
  * }
  * </code></pre>
  *
+ * <p>A sender is a member, such as {@code alice}, or an instance, such as {@code alice/ci}. The cluster admits or registers it
+ * before its first transaction.
+ *
  * <p>A run fails if two executions of a block differ, the module throws an unexpected exception, an invariant of the module or
  * of consensus does not hold, or no transaction of the workload succeeds. Immutable.
  */

@@ -20,7 +20,6 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -29,6 +28,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -47,14 +47,16 @@ import java.util.stream.Stream;
  * Runs a module on the real chain, with the built-in modules beside it, on a state in memory and without consensus.
  *
  * <pre>{@code
- * var counter = ModuleTester.of(new Counter());
+ * var counter = ModuleTester.of(new Counter(), "alice");
  * assertEquals(1, counter.call("alice", StringValue.of("visits")).getValue());
  * }</pre>
  *
  * <p>Each transaction is a block, one second after the last. Every block is executed twice, in different milliseconds of the
  * real clock; a difference fails the test and names the first key that differs. So does an exception in {@code beginBlock}.
  * Run the test with assertions enabled, as Maven and Gradle do by default, because nodes enable them in modules.
- * Senders are any names (see {@link #account}) of guests, or {@linkplain #ofMembers of members}. Not thread-safe.
+ *
+ * <p>The chain is a production chain of the members that the test names. A sender is the name of a member, for its operator
+ * key, or the full name of a {@linkplain #registerInstance registered instance}, for that instance's key. Not thread-safe.
  */
 public final class ModuleTester<C extends Message, R extends Message, Q extends Message> {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -73,12 +75,16 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
     private List<Event> events = List.of();
     private long salt;
 
-    private ModuleTester(ChainModule<?, C, R, Q> module, ModuleSpec spec, Access access, List<String> members) {
+    private ModuleTester(ChainModule<?, C, R, Q> module, ModuleSpec spec, List<String> members) {
+        if (members.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a chain needs at least one member: name those that send the test's calls");
+        }
         this.schema = module.schema();
         this.genesis = new Genesis(
                         new ChainId(Hash.ZERO),
                         "test",
-                        true,
+                        false,
                         time,
                         scheme.id(),
                         SECOND,
@@ -89,7 +95,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
                                 .map(name -> new Genesis.Member(
                                         name, account("consensus key of " + name), account(name), new VotingPower(100)))
                                 .toList())
-                .withAccess(access)
+                .withStorageBudget(StorageBudget.UNLIMITED)
                 .withModules(
                         Stream.concat(Ledger.SPECS.stream(), Stream.of(spec)).toList());
         this.chain = new Chain(
@@ -101,30 +107,20 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
         commit(() -> chain.genesis(genesis));
     }
 
-    /** Starts an open chain with the module's default settings. */
+    /** Starts a chain of these members, each with a stake of 100, with the module's default settings. */
     public static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleTester<C, R, Q> of(
-            ChainModule<S, C, R, Q> module) {
-        return of(module, module.schema().settings());
+            ChainModule<S, C, R, Q> module, String... members) {
+        return of(module, module.schema().settings(), members);
     }
 
     /**
-     * Starts an open chain with these settings.
+     * Starts a chain of these members, each with a stake of 100, with these settings.
      *
-     * @throws IllegalArgumentException if the module rejects them
+     * @throws IllegalArgumentException if the module rejects the settings, or no member is named
      */
     public static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleTester<C, R, Q> of(
-            ChainModule<S, C, R, Q> module, S settings) {
-        return new ModuleTester<>(module, module.schema().spec(settings), Access.OPEN, List.of("validator"));
-    }
-
-    /**
-     * Starts a chain that only these members write to, each with a stake of 100. A member's name is the sender for its operator key.
-     *
-     * @throws IllegalArgumentException if the module rejects the settings
-     */
-    public static <S extends Message, C extends Message, R extends Message, Q extends Message>
-            ModuleTester<C, R, Q> ofMembers(ChainModule<S, C, R, Q> module, S settings, String... members) {
-        return new ModuleTester<>(module, module.schema().spec(settings), Access.MEMBERS, List.of(members));
+            ChainModule<S, C, R, Q> module, S settings, String... members) {
+        return new ModuleTester<>(module, module.schema().spec(settings), List.of(members));
     }
 
     /**

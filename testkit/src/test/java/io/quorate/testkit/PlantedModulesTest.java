@@ -73,7 +73,7 @@ class PlantedModulesTest {
     @ParameterizedTest
     @MethodSource("planted")
     void aloneItIsCaughtWithTheFirstKeyThatDiffers(Notes module) {
-        assertThatThrownBy(() -> ModuleTester.of(module).call("alice", StringValue.of("x")))
+        assertThatThrownBy(() -> ModuleTester.of(module, "alice").call("alice", StringValue.of("x")))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith(
                         "a module is not deterministic: in block 1 the first key that differs is notes/notes/planted: {value: ");
@@ -90,7 +90,7 @@ class PlantedModulesTest {
 
     @Test
     void aDeterministicModulePassesAlone() {
-        var notes = ModuleTester.of(new Notes(() -> "fixed"));
+        var notes = ModuleTester.of(new Notes(() -> "fixed"), "alice");
         notes.call("alice", StringValue.of("x"));
 
         assertThat(notes.query(StringValue.of("a"), StringValue.class).getValue())
@@ -116,7 +116,7 @@ class PlantedModulesTest {
     void anExceptionFailsTheTestAsItsCause() {
         Notes throwing = new Notes(() -> Math.addExact(Long.MAX_VALUE, 1));
 
-        assertThatThrownBy(() -> ModuleTester.of(throwing).call("alice", StringValue.of("x")))
+        assertThatThrownBy(() -> ModuleTester.of(throwing, "alice").call("alice", StringValue.of("x")))
                 .hasCauseInstanceOf(ArithmeticException.class);
         assertThatThrownBy(() -> ModuleCluster.of(throwing).run(1)).hasCauseInstanceOf(ArithmeticException.class);
     }

@@ -34,9 +34,6 @@ record GenesisJson(
         @Doc("whether public development keys and unencrypted keystores are allowed")
         boolean development,
 
-        @Doc("who may connect and write; open only for development") @Values(oneOf = {"members", "open"})
-        String access,
-
         @Doc("block time of genesis, as 2025-01-01T00:00:00Z")
         String time,
 
@@ -62,7 +59,7 @@ record GenesisJson(
         @Doc("in set order") @Values(min = 1, max = ValidatorSet.LIMIT)
         List<Member> validators,
 
-        @Doc("penalties, leader weights and allotments") Optional<Stake> staking,
+        @Doc("penalties and leader weights") Optional<Stake> staking,
 
         @Doc("in the order of their upkeep; default: quorum and kv") @Values(min = 0, max = Chain.MAX_MODULES)
         Optional<List<ModuleEntry>> modules,
@@ -74,9 +71,9 @@ record GenesisJson(
     record Member(
             @Doc("unique") String name,
             @Doc("in hex, of the scheme") String consensusKey,
-            @Doc("in hex, an Ed25519 key or an address") String accountKey,
+            @Doc("in hex, an Ed25519 key or an address") String account,
 
-            @Doc("at most 2^61 in all, with the allotments") @Values(min = 1, max = VotingPower.LIMIT)
+            @Doc("at most 2^61 in all") @Values(min = 1, max = VotingPower.LIMIT)
             VotingPower stake,
 
             @Doc("its member file; optional only for development, and for a member that a restart inherits")
@@ -99,16 +96,7 @@ record GenesisJson(
             @Doc("whether it affects how often a validator leads; default true")
             Optional<Boolean> reputation,
 
-            @Doc("likewise") Optional<Boolean> age,
-
-            @Doc("stake of accounts that may join") @Values(min = 0, max = Staking.MAX_ALLOTMENTS)
-            Optional<List<Allotment>> allotments) {}
-
-    record Allotment(
-            @Doc("in hex; not a validator's") String accountKey,
-
-            @Doc("its stake") @Values(min = 1, max = VotingPower.LIMIT)
-            VotingPower stake) {}
+            @Doc("likewise") Optional<Boolean> age) {}
 
     record ModuleEntry(
             @Doc("unique") String name,
@@ -142,12 +130,9 @@ record GenesisJson(
                 .map(member -> new Member(
                         member.name(),
                         member.consensusKey().toHex(),
-                        member.accountKey().toHex(),
+                        member.account().toHex(),
                         member.stake(),
                         MemberFiles.of(member).map(MemberFileJson::of)))
-                .toList();
-        List<Allotment> allotments = staking.allotments().stream()
-                .map(allotment -> new Allotment(allotment.account().toHex(), allotment.stake()))
                 .toList();
         List<ModuleEntry> modules = genesis.modules().stream()
                 .map(spec -> new ModuleEntry(
@@ -162,7 +147,6 @@ record GenesisJson(
                 FORMAT,
                 genesis.name(),
                 genesis.development(),
-                genesis.access().label(),
                 Instant.ofEpochMilli(genesis.time().millis()).toString(),
                 genesis.scheme(),
                 duration.apply(genesis.delta()),
@@ -179,8 +163,7 @@ record GenesisJson(
                         Optional.of(staking.equivocationPenalty()),
                         Optional.of(staking.invalidProposalPenalty()),
                         Optional.of(staking.reputation()),
-                        Optional.of(staking.age()),
-                        Optional.of(allotments))),
+                        Optional.of(staking.age()))),
                 Optional.of(modules),
                 genesis.restart().map(old -> new Restart(old.chain(), old.height(), old.block(), old.stateRoot())));
     }

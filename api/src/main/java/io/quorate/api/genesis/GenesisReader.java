@@ -27,7 +27,6 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.Ledger;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.codec.Limits;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -44,7 +43,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -118,7 +116,7 @@ final class GenesisReader {
                         json.maxBlockTransactions(),
                         json.maxBlockOperations().orElse(BlockLimits.DEFAULT_OPERATIONS)),
                 each("validators", json.validators(), this::member),
-                json.staking().map(this::staking).orElse(Staking.DEFAULT),
+                json.staking().map(GenesisReader::staking).orElse(Staking.DEFAULT),
                 json.restart().map(old -> new Genesis.Restart(old.chain(), old.height(), old.block(), old.stateRoot())),
                 json.modules()
                         .map(entries -> each(
@@ -126,7 +124,6 @@ final class GenesisReader {
                                 entries,
                                 (path, entry) -> value(path, Ledger.SPECS.get(0), () -> module(path, entry))))
                         .orElse(Ledger.SPECS),
-                Access.valueOf(json.access().toUpperCase(Locale.ROOT)),
                 json.storageBudget()
                         .map(budget -> new StorageBudget(
                                 budget.bytes(),
@@ -136,13 +133,6 @@ final class GenesisReader {
                                         StorageBudget.MIN_PERIOD,
                                         StorageBudget.MAX_PERIOD)))
                         .orElse(StorageBudget.defaultFor(json.development())));
-        if (genesis.access() == Access.OPEN && !genesis.development()) {
-            problems.add("access: only a development chain may be open");
-        }
-        if (genesis.access() == Access.MEMBERS
-                && !genesis.staking().allotments().isEmpty()) {
-            problems.add("staking.allotments: only an open chain has allotments: admit members by a proposal");
-        }
         if (totalStake > VotingPower.LIMIT) {
             problems.add("the total stake exceeds 2^61");
         }
@@ -197,7 +187,7 @@ final class GenesisReader {
                 value(path + ".name", "", () -> unique("validator", Identifiers.require("a name", member.name())));
         PublicKey consensusKey =
                 value(path + ".consensusKey", NO_KEY, () -> unique("consensus", key(member.consensusKey(), scheme)));
-        PublicKey account = account(path, member.accountKey(), member.stake());
+        PublicKey account = account(path, member.account(), member.stake());
         // A restarted chain has its members in its first state.
         if (member.file().isEmpty() && !json.development() && json.restart().isEmpty()) {
             problems.add(path + ".file: is missing: only a development chain has founders without a member file");
@@ -218,7 +208,7 @@ final class GenesisReader {
         // A member's account stays its first owner key, also if a restart replaces that.
         require(
                 json.restart().isPresent() || MemberFiles.owner(file).equals(account),
-                "its owner key is not this accountKey");
+                "its owner key is not this account");
         for (FileKey key : file.getKeysList()) {
             PublicKey address = Members.key(key.getKey()).address();
             if (key.getRole() != Role.CONSENSUS && !address.equals(account)) {
@@ -230,18 +220,13 @@ final class GenesisReader {
         return Encoding.embed(file);
     }
 
-    private Staking staking(GenesisJson.Stake given) {
+    private static Staking staking(GenesisJson.Stake given) {
         Staking defaults = Staking.DEFAULT;
         return new Staking(
                 given.equivocationPenalty().orElse(defaults.equivocationPenalty()),
                 given.invalidProposalPenalty().orElse(defaults.invalidProposalPenalty()),
                 given.reputation().orElse(defaults.reputation()),
-                given.age().orElse(defaults.age()),
-                each(
-                        "staking.allotments",
-                        given.allotments().orElse(List.of()),
-                        (path, one) ->
-                                new Staking.Allotment(account(path, one.accountKey(), one.stake()), one.stake())));
+                given.age().orElse(defaults.age()));
     }
 
     private ModuleSpec module(String path, GenesisJson.ModuleEntry entry) {
@@ -272,7 +257,7 @@ final class GenesisReader {
 
     private PublicKey account(String path, String hex, VotingPower stake) {
         totalStake = Math.min(totalStake + stake.units(), VotingPower.LIMIT + 1);
-        return value(path + ".accountKey", NO_KEY, () -> unique("account", address(hex)));
+        return value(path + ".account", NO_KEY, () -> unique("account", address(hex)));
     }
 
     /** Reads an Ed25519 key, or the address of a key of the chain's scheme. */

@@ -10,7 +10,6 @@ import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumModule;
 import io.quorate.modules.values.KvModule;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
@@ -41,7 +40,6 @@ final class SharedClasses {
 
     /** The value types that the methods of those packages take and return. Their nested classes are included. */
     private static final List<String> TYPES = Stream.of(
-                    Access.class,
                     BlockTime.class,
                     Bytes.class,
                     ChainId.class,

@@ -29,9 +29,6 @@ public final class LedgerEntries implements EntryNames {
     /** A value of the key-value store, by its key. */
     public static final String KEY = "key";
 
-    /** A registered instance, by its id. */
-    public static final String INSTANCE = "instance";
-
     /** A part of a decision: its listed electors, by the decision's number. */
     public static final String ELECTORS = "electors";
 
@@ -47,7 +44,6 @@ public final class LedgerEntries implements EntryNames {
             return switch (kind) {
                 case DECISION -> Optional.of(LedgerQueries.decisionKey(name));
                 case KEY -> Optional.of(LedgerQueries.valueKey(name));
-                case INSTANCE -> Optional.of(LedgerQueries.instanceKey(name));
                 case ELECTORS -> TableKeys.find(QuorumTables.ELECTORATES, name);
                 case BALLOT -> TableKeys.find(QuorumTables.BALLOTS, name);
                 case EXECUTED -> name.isEmpty() ? Optional.of(ChainQueries.executedKey()) : Optional.empty();

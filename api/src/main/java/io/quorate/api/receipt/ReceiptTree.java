@@ -135,7 +135,7 @@ record ReceiptTree(
             List<Proof> gaps) {}
 
     record Entry(
-            @Doc("decision, key, instance, or module/table") String kind,
+            @Doc("decision, key, or module/table") String kind,
             @Doc("its key") String name,
             @Doc("whether it has a value") boolean present,
             @Doc("the encoded value") Optional<Bytes> value,

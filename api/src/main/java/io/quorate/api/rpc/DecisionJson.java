@@ -72,8 +72,7 @@ public record DecisionJson(
             @Doc("the same as required in rules") long quorum,
             @Doc("the key that opened it") PublicKey opener,
 
-            @Doc("the member that opened it; omitted for a guest")
-            Optional<String> openerMember,
+            @Doc("the member that opened it") String openerMember,
 
             @Doc("the block that opened it") Height openedHeight,
             @Doc("that block's time") BlockTime openedTimeMillis,

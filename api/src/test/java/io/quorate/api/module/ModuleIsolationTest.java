@@ -153,7 +153,7 @@ class ModuleIsolationTest {
     private String execute(String call) {
         Transaction transaction = new Transaction.Draft(
                         genesis.chain(),
-                        genesis.members().get(0).accountKey(),
+                        genesis.members().get(0).account(),
                         new Transaction.Salt(0, 0),
                         genesis.time(),
                         List.of(Operation.of("probe", StringValue.of(call)).encode()))

@@ -1,8 +1,12 @@
 package io.quorate.benchmarks.system;
 
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
@@ -11,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Writes a chain like {@code local4} with any number of validators. Their keys have no passphrase, which would take seconds each. */
@@ -21,11 +26,8 @@ final class GeneratedChain {
     static List<PublicKey> write(Path file, List<Path> basePaths) throws IOException {
         Genesis template = Chains.load(MeasuredCluster.CHAIN);
         List<Genesis.Member> members = basePaths.stream()
-                .map(base -> new Genesis.Member(
-                        String.valueOf(base.getFileName()),
-                        key(base, KeyPurpose.CONSENSUS),
-                        key(base, KeyPurpose.OPERATOR).address(),
-                        template.members().get(0).stake()))
+                .map(base -> MemberFiles.founder(
+                        memberFile(base), template.members().get(0).stake()))
                 .toList();
         Genesis genesis = new Genesis(
                 template.chain(),
@@ -39,12 +41,25 @@ final class GeneratedChain {
                 template.limits(),
                 members);
         Files.write(file, GenesisFile.write(genesis.withModules(template.modules())));
-        return basePaths.stream().map(base -> key(base, KeyPurpose.NODE)).toList();
+        return basePaths.stream()
+                .map(base -> key(base, KeyPurpose.NODE).publicKey())
+                .toList();
     }
 
-    private static PublicKey key(Path base, KeyPurpose purpose) {
+    private static MemberFile memberFile(Path base) {
+        return MemberFiles.create(
+                String.valueOf(base.getFileName()),
+                List.of(
+                        Map.entry(Role.OWNER, key(base, KeyPurpose.OWNER)),
+                        Map.entry(Role.OPERATOR, key(base, KeyPurpose.OPERATOR)),
+                        Map.entry(Role.NODE, key(base, KeyPurpose.NODE)),
+                        Map.entry(Role.CONSENSUS, key(base, KeyPurpose.CONSENSUS))),
+                List.of());
+    }
+
+    private static Signer key(Path base, KeyPurpose purpose) {
         return Keystore.open(NodeKeys.directory(base))
                 .loadOrGenerate(purpose.id(), purpose, Optional.empty())
-                .publicKey();
+                .signer();
     }
 }

@@ -2,11 +2,15 @@ package io.quorate.benchmarks.system;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.Ledger;
+import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.quorum.QuorumModule;
+import io.quorate.modules.values.KvModule;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.node.config.Chains;
@@ -33,7 +37,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,8 +70,8 @@ public final class StateBenchmark implements Runnable {
     /** Enough keys for Java to compile the code of checkpoints too. Otherwise the small states would pay for that. */
     private static final long WARMUP = 600_000;
 
-    private static final int SENDER_KEYS = 50_000;
     private static final Duration BLOCK_TIME = Duration.ofMillis(20);
+    private static final PublicKey SENDER = DevelopmentKeys.ALICE.operator().publicKey();
     private static final Signature UNCHECKED = Signature.of(new byte[64]);
     private static final OperatingSystemMXBean SYSTEM =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -136,7 +139,14 @@ public final class StateBenchmark implements Runnable {
     private record Point(long keys, double micros, double cpuMicros, long diskMegabytes, long residentMegabytes) {}
 
     private void measure(List<Long> sizes, Consumer<Point> out) {
-        Genesis genesis = Chains.load("local4");
+        Genesis genesis = Chains.load("local4")
+                .withModules(List.of(
+                        QuorumModule.SCHEMA.spec(QuorumModule.SCHEMA.settings()),
+                        // One member writes all keys, so its quotas must not end the run.
+                        KvModule.SCHEMA.spec(KvProto.Settings.newBuilder()
+                                .setMaxKeys(Long.MAX_VALUE)
+                                .setMaxBytes(Long.MAX_VALUE)
+                                .build())));
         try (TemporaryDirectory directory = TemporaryDirectory.create();
                 BasePath base = BasePath.open(directory.path());
                 RocksBlockStore store = RocksBlockStore.open(
@@ -204,14 +214,12 @@ public final class StateBenchmark implements Runnable {
         private Transaction transaction(BlockTime time, int operations) {
             List<byte[]> encoded = new ArrayList<>();
             for (int i = 0; i < operations; i++) {
-                encoded.add(
-                        new KvOperation.PutValue("key-" + keys++, Bytes.of(new byte[32]), Optional.empty()).encode());
+                encoded.add(new KvOperation.PutValue("alice/key-" + keys++, Bytes.of(new byte[32]), Optional.empty())
+                        .encode());
             }
             return new Transaction.Draft(
                             genesis.chain(),
-                            PublicKey.of(ByteBuffer.allocate(32)
-                                    .putLong(keys / SENDER_KEYS)
-                                    .array()),
+                            SENDER,
                             new Transaction.Salt(1, keys),
                             time.plus(Duration.ofMinutes(2)),
                             encoded)

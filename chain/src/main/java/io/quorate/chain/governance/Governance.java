@@ -138,11 +138,10 @@ public final class Governance {
 
     /** The member of the sender, which must be an operator key. */
     static MembersProto.Member operatorsMember(StakingContext context) {
-        return context.sender()
-                .active()
-                .filter(key -> key.has(Role.OPERATOR))
-                .orElseThrow(MemberFailures.NOT_AN_OPERATOR::reject)
-                .member();
+        if (!context.sender().has(Role.OPERATOR)) {
+            throw MemberFailures.NOT_AN_OPERATOR.reject();
+        }
+        return context.sender().member();
     }
 
     /** Requires that an expiry, in milliseconds, has not passed and is not too far ahead. */

@@ -54,10 +54,10 @@ public final class MemberRegistry {
             admit(Encoding.decodeStrictly(
                     MemberFile.getDefaultInstance(), founder.file().get()));
         } else {
-            Member member = create(founder.name(), founder.accountKey(), List.of());
+            Member member = create(founder.name(), founder.account(), List.of());
             insert(
                     member,
-                    founder.accountKey(),
+                    founder.account(),
                     Key.newBuilder().addRoles(Role.OWNER).addRoles(Role.OPERATOR));
         }
     }

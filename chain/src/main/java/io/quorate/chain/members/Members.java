@@ -3,7 +3,6 @@ package io.quorate.chain.members;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.UInt32Value;
-import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.proto.MembersProto;
@@ -47,7 +46,7 @@ public final class Members {
                     Empty.getDefaultInstance(),
                     Empty.getDefaultInstance())
             .withTables(MEMBERS, KEYS, INSTANCES, COUNT, ROSTER, BALANCES)
-            .withFailures(MemberFailures.all().toArray(FailureReason[]::new));
+            .withFailures(MemberFailures.all());
 
     private final TableReader tables;
 
@@ -80,7 +79,7 @@ public final class Members {
                 .toList();
     }
 
-    /** The member whose stake an account holds; empty for the account of a guest. */
+    /** The member whose stake an account holds; empty if it is no member's account. */
     public Optional<Member> ofAccount(PublicKey account) {
         return tables.get(KEYS, account.toHex())
                 .flatMap(key -> find(key.getMember()))
@@ -92,7 +91,7 @@ public final class Members {
         PublicKey address = key.address();
         Optional<Key> found = tables.get(KEYS, address.toHex());
         if (found.isEmpty()) {
-            return new Sender.Guest(address);
+            return new Sender.Unknown(address);
         }
         Member member = find(found.get().getMember()).orElseThrow();
         boolean revoked = found.get().getRevoked()

@@ -12,8 +12,8 @@ public sealed interface Sender {
     /** The address of the key. */
     PublicKey address();
 
-    /** No member has ever had this key. */
-    record Guest(PublicKey address) implements Sender {}
+    /** No member has ever had this key, so it may send no transaction. */
+    record Unknown(PublicKey address) implements Sender {}
 
     /** The key was revoked or replaced, or its member was expelled. */
     record Revoked(PublicKey address, Member member) implements Sender {}

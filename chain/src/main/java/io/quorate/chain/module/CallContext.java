@@ -9,18 +9,18 @@ public interface CallContext extends WriteContext {
     /** The account that signed the transaction. {@link PublicKey#toHex} gives the form that commands print. */
     PublicKey sender();
 
-    /** The name of the sender's member; empty for a guest, which only an open chain has. It outlasts the member's keys. */
-    Optional<String> member();
+    /** The name of the sender's member. It outlasts the member's keys, so count quotas by it. */
+    String member();
 
-    /** Whether the sender is an operator key of its member. Any other member's key that calls a module is an instance key. */
+    /** Whether the sender is an operator key of its member. Any other key that calls a module is an instance key. */
     boolean isOperator();
 
-    /** The full name of the sender's instance, {@code member/name}; empty unless it is a member's instance key. */
+    /** The full name of the sender's instance, {@code member/name}; empty for an operator key. */
     Optional<String> instance();
 
     /**
      * Whether the sender may create or change what has this {@linkplain Names name}. An operator key may in its member's
-     * namespace, and an instance key there under its prefixes. On an open chain anybody may outside all namespaces.
+     * namespace, and an instance key there under its prefixes.
      */
     boolean mayWrite(String name);
 

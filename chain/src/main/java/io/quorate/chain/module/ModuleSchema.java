@@ -67,7 +67,12 @@ public record ModuleSchema<S extends Message, C extends Message, R extends Messa
 
     /** The same with all reasons for which the module rejects a call. One that is not listed has no sentence. */
     public ModuleSchema<S, C, R, Q> withFailures(FailureReason... all) {
-        return new ModuleSchema<>(name, version, settings, call, result, query, tables, List.of(all));
+        return withFailures(List.of(all));
+    }
+
+    /** As {@link #withFailures(FailureReason...)}, for a list. */
+    public ModuleSchema<S, C, R, Q> withFailures(List<FailureReason> all) {
+        return new ModuleSchema<>(name, version, settings, call, result, query, tables, all);
     }
 
     /**

@@ -2,7 +2,6 @@ package io.quorate.chain.module;
 
 import com.google.protobuf.Message;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -19,9 +18,6 @@ public interface ReadContext extends StateReader {
 
     /** Whether genesis marks the chain as one for development. */
     boolean isDevelopment();
-
-    /** Whether the chain has guests beside its members. */
-    Access access();
 
     /** The account that holds a member's stake, also after its expulsion; empty if there is no such member. */
     Optional<PublicKey> memberAccount(String member);

@@ -71,7 +71,7 @@ public final class RestartState {
         MemberRegistry registry = new MemberRegistry(state, event -> {});
         Optional<MemberFile> file = MemberFiles.of(founder);
         if (members.find(founder.name()).isEmpty()) {
-            if (!file.map(given -> MemberFiles.owner(given).equals(founder.accountKey()))
+            if (!file.map(given -> MemberFiles.owner(given).equals(founder.account()))
                     .orElse(development)) {
                 throw new IllegalArgumentException(
                         founder.name() + " is a new member, and needs a member file whose owner key is its account");
@@ -80,7 +80,7 @@ public final class RestartState {
             return;
         }
         Member member = members.require(founder.name());
-        if (!Members.key(member.getAccount()).equals(founder.accountKey())) {
+        if (!Members.key(member.getAccount()).equals(founder.account())) {
             throw new IllegalArgumentException(founder.name() + " is the name of a member with another account");
         }
         registry.setLeft(founder.name(), false);

@@ -93,7 +93,7 @@ public final class MemberStake {
 
     /** Queues the member's validator to leave the set. */
     public static void leave(StakingContext context, Member member) {
-        StakingRules.leave(context, Members.key(member.getAccount()));
+        StakingRules.leave(context, member);
     }
 
     /** Gives a consensus key, which has proved its possession, to the member for ever. */

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /**
  * The context of an operation of the chain's own modules. Unlike another module, they may change the whole state.
  *
- * @param sender the sender of the transaction, whose key is not revoked
+ * @param sender the sender of the transaction
  * @param events the list that new events are added to; discarded if the transaction fails
  */
 public record StakingContext(
@@ -25,7 +25,7 @@ public record StakingContext(
         ChainRules rules,
         BlockContext block,
         Transaction transaction,
-        Sender sender,
+        Sender.Active sender,
         List<Event> events) {
     /** Charges for checks of signatures or keys, before they run: a cache or an early failure does not lower the price. */
     public void chargeSignatures(int count) {

@@ -2,31 +2,22 @@ package io.quorate.chain.staking;
 
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Encoding;
-import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.StakingProto;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 
-/**
- * The calls of the module "staking" as records. The constructors check the format, and throw {@link
- * IllegalArgumentException}.
- */
+/** The calls of the module "staking" as records. */
 public sealed interface StakingOperation extends Operation {
     String MODULE = "staking";
 
     /**
-     * Asks to join the validator set, with the stake of the sender's account.
+     * Asks to join the validator set, with the stake that a proposal has given to the sender's member.
      *
-     * @param name display name of the validator; ignored on a chain of members, where it is the member's
      * @param consensusKey the key that signs its votes; a key belongs to one validator for ever
      * @param proof signature of {@link KeyProofs#join} by the consensus key
      */
-    record Join(String name, PublicKey consensusKey, Signature proof) implements StakingOperation {
-        public Join {
-            Identifiers.require("the name of a validator", name);
-        }
-    }
+    record Join(PublicKey consensusKey, Signature proof) implements StakingOperation {}
 
     /** Asks to leave the validator set. */
     record Leave() implements StakingOperation {}
@@ -53,7 +44,6 @@ public sealed interface StakingOperation extends Operation {
         StakingProto.Call.Builder call = StakingProto.Call.newBuilder();
         if (this instanceof Join join) {
             call.getJoinBuilder()
-                    .setName(join.name())
                     .setConsensusKey(ByteString.copyFrom(join.consensusKey().toBytes()))
                     .setProof(ByteString.copyFrom(join.proof().toBytes()));
         } else if (this instanceof RotateKey rotate) {
@@ -83,7 +73,6 @@ public sealed interface StakingOperation extends Operation {
         return switch (call.getKindCase()) {
             case JOIN ->
                 new Join(
-                        join.getName(),
                         PublicKey.of(join.getConsensusKey().toByteArray()),
                         Signature.of(join.getProof().toByteArray()));
             case LEAVE -> new Leave();

@@ -3,8 +3,6 @@ package io.quorate.chain.staking;
 import com.google.protobuf.Empty;
 import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.members.Members;
-import io.quorate.chain.members.Sender;
-import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
@@ -17,10 +15,8 @@ import io.quorate.chain.staking.ValidatorAccount.Keys;
 import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Staking;
 import java.util.Optional;
 
 /**
@@ -39,7 +35,7 @@ public final class StakingRules {
                         StakingProto.Call.getDefaultInstance(),
                         StakingProto.Result.getDefaultInstance(),
                         Empty.getDefaultInstance())
-                .withFailures(StakingFailures.all().toArray(FailureReason[]::new));
+                .withFailures(StakingFailures.all());
     }
 
     /** The members, the stake and the validators of genesis. */
@@ -53,15 +49,12 @@ public final class StakingRules {
     /** Writes the stake and the validators of genesis into a state that has none. */
     public static void seatValidators(Overlay overlay, Genesis genesis) {
         for (Genesis.Member member : genesis.members()) {
-            ConsensusKeys.bind(overlay, member.consensusKey(), member.accountKey());
+            ConsensusKeys.bind(overlay, member.consensusKey(), member.account());
             StakeTotals.open(
                     overlay,
-                    ValidatorAccount.outside(member.accountKey(), member.stake())
+                    ValidatorAccount.outside(member.account(), member.stake())
                             .named(member.name(), member.consensusKey())
                             .with(ValidatorStatus.ACTIVE));
-        }
-        for (Staking.Allotment allotment : genesis.staking().allotments()) {
-            StakeTotals.open(overlay, ValidatorAccount.outside(allotment.account(), allotment.stake()));
         }
         // consensus.md, Epochs: the genesis block is all of epoch 0
         PastSets.first(overlay, Epoch.ZERO.next(), genesis.validators());
@@ -79,23 +72,25 @@ public final class StakingRules {
             return rotate(context, rotate);
         }
         return operation instanceof StakingOperation.Leave
-                ? leave(context, account(context, Role.OWNER))
+                ? leave(context, member(context, Role.OWNER))
                 : unjail(context);
     }
 
-    /** The account that the sender acts for: its member's, or a guest's own. */
-    private static PublicKey account(StakingContext context, Role needed) {
-        if (!(context.sender() instanceof Sender.Active active)) {
-            return context.sender().address();
-        }
-        if (!active.has(needed)) {
+    /** The sender's member. The sender must have this role. */
+    private static MembersProto.Member member(StakingContext context, Role needed) {
+        if (!context.sender().has(needed)) {
             throw StakingFailures.WRONG_ROLE.reject(Members.label(needed));
         }
-        return Members.key(active.member().getAccount());
+        return context.sender().member();
+    }
+
+    /** The account of the sender's member. The sender must be an operator key. */
+    private static PublicKey operatorsAccount(StakingContext context) {
+        return Members.key(member(context, Role.OPERATOR).getAccount());
     }
 
     private static Result join(StakingContext context, Join join) {
-        ValidatorAccount account = ValidatorAccount.find(context.state(), account(context, Role.OPERATOR))
+        ValidatorAccount account = ValidatorAccount.find(context.state(), operatorsAccount(context))
                 .orElseThrow(() -> StakingFailures.NO_STAKE_ACCOUNT.reject());
         switch (account.status()) {
             case TOMBSTONED, EXPELLED -> throw tombstoned();
@@ -120,15 +115,11 @@ public final class StakingRules {
             throw StakingFailures.INVALID_JOIN_PROOF.reject();
         }
         ConsensusKeys.bind(context.state(), key, account.account());
-        // A member must not appear under another's name.
-        String name = governedMember(context, account)
-                .map(MembersProto.Member::getName)
-                .orElse(join.name());
-        return enqueue(context, account.named(name, key), ValidatorStatus.JOINING);
+        return enqueue(context, account.named(context.sender().member().getName(), key), ValidatorStatus.JOINING);
     }
 
-    static Result leave(StakingContext context, PublicKey key) {
-        ValidatorAccount account = validator(context, key);
+    static Result leave(StakingContext context, MembersProto.Member member) {
+        ValidatorAccount account = validator(context, Members.key(member.getAccount()));
         switch (account.status()) {
             case TOMBSTONED, EXPELLED -> throw tombstoned();
             case JAILED -> throw jailed();
@@ -136,12 +127,12 @@ public final class StakingRules {
             case OUT -> throw StakingFailures.VALIDATOR_LEFT.reject();
             case ACTIVE -> {}
         }
-        governedMember(context, account).ifPresent(member -> context.registry().setLeft(member.getName(), true));
+        context.registry().setLeft(member.getName(), true);
         return enqueue(context, account, ValidatorStatus.LEAVING);
     }
 
     private static Result unjail(StakingContext context) {
-        ValidatorAccount account = validator(context, account(context, Role.OPERATOR));
+        ValidatorAccount account = validator(context, operatorsAccount(context));
         switch (account.status()) {
             case TOMBSTONED, EXPELLED -> throw tombstoned();
             case JOINING, LEAVING, UNJAILING -> throw pending();
@@ -157,7 +148,7 @@ public final class StakingRules {
     }
 
     private static Result rotate(StakingContext context, RotateKey rotate) {
-        ValidatorAccount account = validator(context, account(context, Role.OPERATOR));
+        ValidatorAccount account = validator(context, operatorsAccount(context));
         if (account.status().isPermanent()) {
             throw tombstoned();
         }
@@ -184,13 +175,6 @@ public final class StakingRules {
         return new StakingResult.Rotating(key);
     }
 
-    /** The member of an account; empty on an open chain, where anybody with stake joins and leaves at will. */
-    private static Optional<MembersProto.Member> governedMember(StakingContext context, ValidatorAccount account) {
-        return context.rules().genesis().access() == Access.OPEN
-                ? Optional.empty()
-                : context.members().ofAccount(account.account());
-    }
-
     /** An account that must be or have been a validator's. */
     static ValidatorAccount validator(StakingContext context, PublicKey account) {
         return ValidatorAccount.find(context.state(), account)
@@ -205,9 +189,7 @@ public final class StakingRules {
     }
 
     private static void checkMayEnter(StakingContext context, ValidatorAccount account) {
-        if (governedMember(context, account)
-                .filter(MembersProto.Member::getLeft)
-                .isPresent()) {
+        if (context.sender().member().getLeft()) {
             throw StakingFailures.RETURN_NEEDS_PROPOSAL.reject();
         }
         if (account.stake().units() < 1) {

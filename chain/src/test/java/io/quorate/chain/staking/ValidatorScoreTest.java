@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
 import java.math.BigInteger;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** validators.md, Power. */
@@ -77,8 +76,8 @@ class ValidatorScoreTest {
 
     @Test
     void genesisCanDisableEachFactor() {
-        Staking noAge = new Staking(500, 100, true, false, List.of());
-        Staking noReputation = new Staking(500, 100, false, true, List.of());
+        Staking noAge = new Staking(500, 100, true, false);
+        Staking noReputation = new Staking(500, 100, false, true);
         ValidatorScore score = new ValidatorScore(5_000, 12_000);
 
         assertThat(score.weight(new VotingPower(1_000), noAge)).isEqualTo(500);

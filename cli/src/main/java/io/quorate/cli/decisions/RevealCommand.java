@@ -4,6 +4,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Quoted;
+import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
@@ -51,9 +52,9 @@ final class RevealCommand extends ClientCommand<Changed> {
 
     @Override
     protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        var unused = OperatorException.check("", () -> new QuorumOperation.RegisterInstance(ballot.instance()));
         Optional<SigningClient> local = signing.client(client, terminal);
         ballot.complete(client, local);
+        var unused = OperatorException.check("", () -> Names.requireFull("an instance id", ballot.instance()));
         ChainId chain =
                 local.isPresent() ? local.get().chain() : client.typed("system.get_state", QuorateClient::chain);
         Path directory = ballot.directory(terminal);

@@ -19,7 +19,6 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
@@ -133,7 +132,7 @@ final class Devnet implements AutoCloseable {
                 name,
                 keys.node(),
                 member,
-                List.of("--name", name, "--owner", member.accountKey().toHex()));
+                List.of("--name", name, "--owner", member.account().toHex()));
     }
 
     /** A built-in chain if one has this scheme and this number of validators, otherwise a new genesis file. */
@@ -158,7 +157,6 @@ final class Devnet implements AutoCloseable {
                         template.epochDuration(),
                         SchemeOption.widened(template.limits(), votes),
                         identities.stream().map(Identity::member).toList())
-                .withAccess(Access.MEMBERS)
                 .withModules(modules.specs());
         byte[] bytes = GenesisFile.write(genesis);
         ChainId id = modules.check(bytes, "devnet").chain();

@@ -167,7 +167,7 @@ public record GenesisCommand(Terminal terminal) {
                         OperatorException.failure(chain + " has no founder " + own.getName() + ": do not use it"));
         if (!MemberFiles.of(entry).equals(Optional.of(own))) {
             throw OperatorException.failure("the entry of " + own.getName() + " in " + chain + " is not " + member
-                    + ", and has the owner key " + entry.accountKey() + ": do not use this genesis file");
+                    + ", and has the owner key " + entry.account() + ": do not use this genesis file");
         }
         GenesisText.lines(genesis).forEach(terminal::print);
         terminal.print("");

@@ -4,7 +4,6 @@ import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
@@ -51,7 +50,6 @@ final class NewChainOptions {
                         first.epochDuration(),
                         first.limits(),
                         founders)
-                .withAccess(Access.MEMBERS)
                 .withStorageBudget(first.storageBudget())
                 .withModules(modules.specs());
     }

@@ -201,7 +201,7 @@ public record RestartCommand(Terminal terminal) {
         List<Genesis.Member> old = restart.validators();
         terminal.print(GenesisText.line(genesis.restart().orElseThrow()));
         for (Genesis.Member member : genesis.members()) {
-            boolean wasValidator = old.stream().map(Genesis.Member::accountKey).anyMatch(member.accountKey()::equals);
+            boolean wasValidator = old.stream().map(Genesis.Member::account).anyMatch(member.account()::equals);
             show(old.contains(member) ? "kept" : wasValidator ? "changed" : "new", member);
             MemberFiles.of(member)
                     .map(MemberFiles::owner)
@@ -214,9 +214,8 @@ public record RestartCommand(Terminal terminal) {
                                     .orElse("")));
         }
         old.stream()
-                .filter(member -> genesis.members().stream()
-                        .map(Genesis.Member::accountKey)
-                        .noneMatch(member.accountKey()::equals))
+                .filter(member ->
+                        genesis.members().stream().map(Genesis.Member::account).noneMatch(member.account()::equals))
                 .forEach(member -> show("removed", member));
         GenesisText.lines(genesis.parameters()).forEach(terminal::print);
         terminal.print("chain id    " + genesis.chain());
@@ -225,6 +224,6 @@ public record RestartCommand(Terminal terminal) {
     private void show(String change, Genesis.Member member) {
         terminal.printf(
                 "%-11s %-12s stake %-8s key %s account %s",
-                change, member.name(), member.stake(), member.consensusKey().address(), member.accountKey());
+                change, member.name(), member.stake(), member.consensusKey().address(), member.account());
     }
 }

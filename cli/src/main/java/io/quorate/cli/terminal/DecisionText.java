@@ -26,11 +26,8 @@ public final class DecisionText {
         line(
                 terminal,
                 "opened",
-                "in block " + decision.opened().openedHeight() + " by "
-                        + decision.opened()
-                                .openerMember()
-                                .map(member -> "member " + Quoted.of(member) + ", key ")
-                                .orElse("")
+                "in block " + decision.opened().openedHeight() + " by member "
+                        + Quoted.of(decision.opened().openerMember()) + ", key "
                         + decision.opened().opener());
         if (decision.tally().isPresent() && !decision.ended().pruned()) {
             line(terminal, "tally", tally(decision));

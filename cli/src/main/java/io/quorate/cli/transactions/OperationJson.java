@@ -27,14 +27,7 @@ import java.util.TreeSet;
 public final class OperationJson {
     /** The names of all operations, for help and error messages. */
     static final List<String> KINDS = List.of(
-            "registerInstance",
-            "openDecision",
-            "castVote",
-            "commitBallot",
-            "revealBallot",
-            "putValue",
-            "deleteValue",
-            "pruneDecision");
+            "openDecision", "castVote", "commitBallot", "revealBallot", "putValue", "deleteValue", "pruneDecision");
 
     private final JsonNode json;
     private final CallerNamespace own;
@@ -60,7 +53,6 @@ public final class OperationJson {
 
     private Operation operation(String kind) {
         return switch (kind) {
-            case "registerInstance" -> new QuorumOperation.RegisterInstance(fullName("instanceId"));
             case "openDecision" -> new QuorumOperation.OpenDecision(own.completeTopic(text("decision")), rules());
             case "castVote" ->
                 new QuorumOperation.CastVote(

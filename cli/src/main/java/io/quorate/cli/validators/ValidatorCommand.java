@@ -119,14 +119,12 @@ public final class ValidatorCommand {
                     Optional<Path> proofFile)
             throws InterruptedException {
         SigningClient operator = new SigningClient(node.client(), keys.operator(terminal, scheme.scheme()));
-        MemberLine member = memberOf(operator);
-        PublicKey account = member.account();
+        PublicKey account = memberOf(operator).account();
         ChainId chain = operator.chain();
         SignerProofFile proof = proofFile
                 .map(SignerProofFile::read)
                 .orElseGet(() -> SignerProofFile.toJoin(keys.consensus(terminal, scheme.scheme()), chain, account));
-        Operation join =
-                OperatorException.check("", () -> new StakingOperation.Join(member.name(), proof.key(), proof.proof()));
+        Operation join = new StakingOperation.Join(proof.key(), proof.proof());
         return printPending(node, operator, account, join, "the validator is active");
     }
 

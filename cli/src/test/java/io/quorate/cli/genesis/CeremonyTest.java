@@ -13,7 +13,6 @@ import io.quorate.cli.options.MemberFileOption;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.config.GenesisFile;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +46,6 @@ class CeremonyTest {
     void aFounderSeesThatItsEntryIsUnchangedAndWhatAllAgreeOn() {
         Genesis genesis = GenesisFile.read(directory.resolve("genesis.json"));
 
-        assertThat(genesis.access()).isEqualTo(Access.MEMBERS);
         assertThat(succeed("genesis verify @genesis.json --member @a.json"))
                 .contains("The entry of a is unchanged", genesis.chain().toString(), "block interval 1s, epoch 1h")
                 .containsPattern("validator +a +stake 100 +25.0%")
@@ -76,13 +74,13 @@ class CeremonyTest {
         JsonNode thief = Json.read(Files.readAllBytes(directory.resolve("thief.json")));
         String account = thief.at("/keys/0/key").asText();
 
-        assertThat(forged(entry -> entry.put("accountKey", account))).contains("its owner key is not this accountKey");
-        assertThat(forged(entry -> entry.put("accountKey", account).remove("file")))
+        assertThat(forged(entry -> entry.put("account", account))).contains("its owner key is not this account");
+        assertThat(forged(entry -> entry.put("account", account).remove("file")))
                 .contains("only a development chain has founders without a member file");
-        assertThat(forged(entry -> entry.put("accountKey", account).set("file", thief)))
+        assertThat(forged(entry -> entry.put("account", account).set("file", thief)))
                 .contains("does not have this consensusKey");
         assertThat(forged(entry ->
-                        entry.put("accountKey", account).withArray("/file/keys").set(0, thief.at("/keys/0"))))
+                        entry.put("account", account).withArray("/file/keys").set(0, thief.at("/keys/0"))))
                 .contains("has not signed this member file");
     }
 
@@ -102,9 +100,9 @@ class CeremonyTest {
     void kindsOfGenesisThatNeedNoMemberFilesDoNotPassAsACeremony() throws IOException {
         String account = MemberFiles.keys(file("b"), Role.CONSENSUS).get(0).toHex();
         ObjectNode development = genesis().put("development", true);
-        development.withObject("/validators/0").put("accountKey", account).remove("file");
+        development.withObject("/validators/0").put("account", account).remove("file");
         ObjectNode restarted = genesis();
-        restarted.withObject("/validators/0").put("accountKey", account);
+        restarted.withObject("/validators/0").put("account", account);
         String hash = "00".repeat(32);
         restarted
                 .putObject("restart")

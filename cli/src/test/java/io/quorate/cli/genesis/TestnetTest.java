@@ -16,7 +16,6 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.PassphraseSource;
 import io.quorate.node.config.Settings;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -65,7 +64,6 @@ class TestnetTest {
         assertThat(run("--validators", "2").status()).isZero();
         Genesis genesis = GenesisFile.read(net().resolve("genesis.json"));
         assertThat(genesis.development()).isFalse();
-        assertThat(genesis.access()).isEqualTo(Access.MEMBERS);
 
         for (int i = 0; i < 2; i++) {
             NodeConfig config = config(net().resolve("validator-" + (i + 1)));
@@ -85,7 +83,7 @@ class TestnetTest {
             assertThat(keys.keystore().list()).containsExactly("consensus", "node", "operator");
             Path owner = net().resolve("owners").resolve(member.name());
             assertThat(config.identity().owners())
-                    .containsExactly(member.accountKey())
+                    .containsExactly(member.account())
                     .containsExactly(Keystore.open(owner)
                             .load("owner", PassphraseSource.read(Optional.of(owner.resolve("passphrase")), Map.of()))
                             .orElseThrow()

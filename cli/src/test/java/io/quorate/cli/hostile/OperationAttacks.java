@@ -189,11 +189,6 @@ final class OperationAttacks {
     private void addDecisions(Attacks attacks) {
         Signer instance = attacker.instanceKey();
         add(
-                attacks.on("quorum.Call.register"),
-                operator,
-                () -> List.of(
-                        quorum(call -> call.getRegisterBuilder().setInstanceId("guest" + attacker.nextNumber()))));
-        add(
                 attacks.on("quorum.Call.open"),
                 operator,
                 () -> List.of(open(
@@ -508,7 +503,7 @@ final class OperationAttacks {
         Signer key = attacker.nextKey();
         byte[] statement = KeyProofs.join(
                 attacker.genesis().chain(), attacker.view().member().account(), key.publicKey());
-        return new StakingOperation.Join(member, key.publicKey(), key.sign(statement));
+        return new StakingOperation.Join(key.publicKey(), key.sign(statement));
     }
 
     private Operation rotation() {

@@ -48,7 +48,7 @@ final class ErrorReference {
     }
 
     private static String failures() {
-        StringBuilder page = new StringBuilder(module("Any module", List.of(ChainFailures.all())));
+        StringBuilder page = new StringBuilder(module("Any module", ChainFailures.all()));
         Set<FailureReason> listed = new HashSet<>();
         for (var schema : Ledger.SCHEMAS.all()) {
             boolean inherits = schema.name().equals("governance");

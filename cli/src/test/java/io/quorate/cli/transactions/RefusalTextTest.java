@@ -14,7 +14,7 @@ class RefusalTextTest {
     @Test
     void aJoinWithoutStakeIsToldAboutProposals() {
         PublicKey key = DevelopmentKeys.EVE.consensus().publicKey();
-        List<Operation> join = List.of(new StakingOperation.Join("eve", key, Signature.of(new byte[64])));
+        List<Operation> join = List.of(new StakingOperation.Join(key, Signature.of(new byte[64])));
 
         assertThat(SigningClient.advice("NOT_A_VALIDATOR", join)).contains("quorate proposal list");
         assertThat(SigningClient.advice("ALREADY_A_VALIDATOR", join)).isEmpty();

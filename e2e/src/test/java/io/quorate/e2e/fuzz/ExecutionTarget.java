@@ -15,6 +15,7 @@ import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -36,7 +37,6 @@ import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -53,6 +53,7 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +64,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Executes each input as an operation, and as an owner request that the target signs, in the last block of an epoch.
+ * Executes each input as an operation of an operator key and of an instance key, and as an owner request that the target signs, in the last block of an epoch.
  * An exception there would halt every validator. Every input meets the same state.
  */
 final class ExecutionTarget implements FuzzTarget {
@@ -72,7 +73,9 @@ final class ExecutionTarget implements FuzzTarget {
     private static final PublicKey SENDER =
             FuzzMembers.operator(DevelopmentKeys.ALICE).publicKey();
 
-    private final Genesis genesis = FuzzMembers.genesis(Access.OPEN);
+    private static final Signer VOTER = DevelopmentKeys.FERDIE.operator().signer();
+
+    private final Genesis genesis = FuzzMembers.genesis();
     private final BlockTime expiry = genesis.time().plus(Duration.ofMinutes(2));
     private final List<Throwable> moduleErrors = new ArrayList<>();
     private final Chain chain =
@@ -82,24 +85,38 @@ final class ExecutionTarget implements FuzzTarget {
     ExecutionTarget() {
         state.apply(chain.genesis(genesis).changes());
         // The names that the golden operations use.
-        Transaction setup = transaction(List.of(
-                new QuorumOperation.RegisterInstance("i").encode(),
-                new QuorumOperation.RegisterInstance("a").encode(),
-                new QuorumOperation.RegisterInstance("b").encode(),
-                new QuorumOperation.RegisterInstance("c").encode(),
-                new QuorumOperation.RegisterInstance("x").encode(),
-                secret("t", genesis.time().plus(Duration.ofMillis(1_500))),
-                commit("t"),
-                secret("u", expiry),
-                new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()).encode()));
-        Execution done = (Execution) chain.execute(state, block(1, false), List.of(setup));
+        Transaction registrations = transaction(
+                SENDER,
+                List.of(
+                        KeyPossession.registerInstance("alice/i", VOTER, OWNER.publicKey(), List.of(""))
+                                .encode(),
+                        registration("alice/a"),
+                        registration("alice/b"),
+                        registration("alice/c"),
+                        registration("alice/x"),
+                        secret("t", genesis.time().plus(Duration.ofMillis(2_500))),
+                        secret("u", expiry),
+                        new KvOperation.PutValue("alice/k", Bytes.ofText("v"), Optional.empty()).encode()));
+        setUp(1, registrations);
+        setUp(2, transaction(VOTER.publicKey(), List.of(commit("t"))));
+    }
+
+    private static byte[] registration(String instance) {
+        Signer key = SCHEME.signer(
+                Sha256.hash(instance.getBytes(StandardCharsets.UTF_8)).toBytes());
+        return KeyPossession.registerInstance(instance, key, OWNER.publicKey(), List.of())
+                .encode();
+    }
+
+    private void setUp(int height, Transaction setup) {
+        Execution done = (Execution) chain.execute(state, block(height, false), List.of(setup));
         require(done.results().get(0) instanceof TransactionResult.Ok, "the setup succeeds");
         state.apply(done.changes());
     }
 
     private byte[] secret(String topic, BlockTime commits) {
         DecisionRules rules = new DecisionRules(
-                new Electorate.Listed(List.of("a", "i")),
+                new Electorate.Listed(List.of("alice/a", "alice/i")),
                 QuorumKind.MAJORITY,
                 Weighting.EQUAL,
                 new BallotRule.Secret(commits, commits.plus(Duration.ofMinutes(1))));
@@ -109,7 +126,8 @@ final class ExecutionTarget implements FuzzTarget {
     /** The commitment that the golden reveal opens. */
     private byte[] commit(String topic) {
         Bytes nonce = Bytes.ofText("*".repeat(Commitment.NONCE_BYTES));
-        return new QuorumOperation.CommitBallot("i", topic, Commitment.of(genesis.chain(), topic, "i", "v", nonce))
+        return new QuorumOperation.CommitBallot(
+                        "alice/i", topic, Commitment.of(genesis.chain(), topic, "alice/i", "v", nonce))
                 .encode();
     }
 
@@ -184,24 +202,25 @@ final class ExecutionTarget implements FuzzTarget {
         moduleErrors.clear();
         ByteString bytes = ByteString.copyFrom(input);
         for (ModuleSpec module : Ledger.SPECS) {
-            chain.query(state, new Height(1), genesis.time(), module.name(), bytes);
+            chain.query(state, new Height(2), genesis.time(), module.name(), bytes);
         }
         Optional<OwnerRequest> request = decoded(() -> OwnerRequests.decode(bytes));
         if (request.isPresent()) {
             // What an owner reads before signing a request or proposal file.
             OwnerRequestText.lines(bytes).forEach(Oracles::requirePrintable);
         }
-        boolean wellFormed = executes(request.map(valid -> OwnerRequests.operation(OwnerRequests.sign(valid, OWNER))
+        byte[] operation = request.map(valid -> OwnerRequests.operation(OwnerRequests.sign(valid, OWNER))
                         .encode())
-                .orElse(input));
+                .orElse(input);
+        boolean wellFormed = executes(SENDER, operation) | executes(VOTER.publicKey(), operation);
         if (!moduleErrors.isEmpty()) {
             throw new AssertionError("a built-in module threw", moduleErrors.get(0));
         }
         return wellFormed;
     }
 
-    private boolean executes(byte[] operation) {
-        Optional<Transaction> transaction = decoded(() -> transaction(List.of(operation)));
+    private boolean executes(PublicKey sender, byte[] operation) {
+        Optional<Transaction> transaction = decoded(() -> transaction(sender, List.of(operation)));
         if (transaction.isEmpty()) {
             return false;
         }
@@ -209,11 +228,11 @@ final class ExecutionTarget implements FuzzTarget {
         chain.checkAdmission(state, genesis.time(), transaction.get());
         chain.share(state, transaction.get());
         List<Transaction> body = List.of(transaction.get());
-        if (!(chain.execute(state, block(2, true), body) instanceof Execution done)) {
+        if (!(chain.execute(state, block(3, true), body) instanceof Execution done)) {
             return false;
         }
         require(
-                chain.propose(state, block(2, true), body) instanceof Execution proposed
+                chain.propose(state, block(3, true), body) instanceof Execution proposed
                         && proposed.stateRoot().equals(done.stateRoot()),
                 "the proposer and the voters reach the same state");
         require(
@@ -234,8 +253,8 @@ final class ExecutionTarget implements FuzzTarget {
                 last);
     }
 
-    private Transaction transaction(List<byte[]> operations) {
-        return new Transaction.Draft(genesis.chain(), SENDER, new Transaction.Salt(0, 0), expiry, operations)
+    private Transaction transaction(PublicKey sender, List<byte[]> operations) {
+        return new Transaction.Draft(genesis.chain(), sender, new Transaction.Salt(0, 0), expiry, operations)
                 .signed(Signature.of(new byte[64]));
     }
 }

@@ -9,7 +9,6 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.Ledger;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -39,7 +38,7 @@ final class FuzzMembers {
                 List.of());
     }
 
-    static Genesis genesis(Access access) {
+    static Genesis genesis() {
         return new Genesis(
                         new ChainId(Hash.ZERO),
                         "fuzz",
@@ -53,7 +52,6 @@ final class FuzzMembers {
                         List.of(
                                 MemberFiles.founder(file(DevelopmentKeys.ALICE), new VotingPower(100)),
                                 MemberFiles.founder(file(DevelopmentKeys.BOB), new VotingPower(10))))
-                .withAccess(access)
                 .withModules(Ledger.SPECS);
     }
 }

@@ -17,7 +17,6 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.values.KvModule;
 import io.quorate.node.config.Chains;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,7 @@ final class GenesisTarget implements FuzzTarget {
         return List.of(
                 Chains.bytes("dev"),
                 Chains.bytes("local"),
-                GenesisFormat.write(FuzzMembers.genesis(Access.MEMBERS)),
+                GenesisFormat.write(FuzzMembers.genesis()),
                 MemberFileFormat.write(signed.get(0)),
                 SchemaCodec.encode(KvModule.SCHEMA).toByteArray(),
                 SchemaCodec.encode(ModuleSchema.of("notes", 1, text, text, text, text))

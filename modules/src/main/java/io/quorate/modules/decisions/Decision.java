@@ -180,7 +180,7 @@ public record Decision(
                 .setNumber(opening.number())
                 .setRules(rules.toProto())
                 .setOpener(ByteString.copyFrom(opening.opener().toBytes()))
-                .setOpenerMember(opening.member().orElse(""))
+                .setOpenerMember(opening.member())
                 .setOpened(Origins.of(opening.height(), opening.transaction()))
                 .setOpenedTime(opening.time().millis())
                 .setCount(count.toProto())
@@ -206,7 +206,7 @@ public record Decision(
         Opening opening = new Opening(
                 stored.getNumber(),
                 PublicKey.of(stored.getOpener().toByteArray()),
-                Optional.of(stored.getOpenerMember()).filter(member -> !member.isEmpty()),
+                stored.getOpenerMember(),
                 Origins.height(stored.getOpened()),
                 new BlockTime(stored.getOpenedTime()),
                 Origins.transaction(stored.getOpened()));

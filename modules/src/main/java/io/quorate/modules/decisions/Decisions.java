@@ -74,8 +74,10 @@ public final class Decisions {
             return state.get(ELECTORS, key(decision, instance)).map(Elector::of);
         }
         // ledger.md, Names: without a list, the opener's own instances vote; on a shared topic, all instances do.
-        return Names.member(decision.topic()).isEmpty()
-                        || Names.member(instance).equals(decision.opening().member())
+        boolean isShared = Names.member(decision.topic()).isEmpty();
+        return isShared
+                        || Names.member(instance)
+                                .equals(Optional.of(decision.opening().member()))
                 ? Optional.of(new Elector(instance, 1))
                 : Optional.empty();
     }

@@ -19,8 +19,6 @@ public final class QuorumTables {
             Table.of(MODULE, "topics", QuorumProto.Topic.getDefaultInstance());
     public static final Table<QuorumProto.Tally> TALLIES =
             Table.of(MODULE, "tallies", QuorumProto.Tally.getDefaultInstance());
-    public static final Table<QuorumProto.Instance> INSTANCES =
-            Table.of(MODULE, "instances", QuorumProto.Instance.getDefaultInstance());
     public static final Table<QuorumProto.Elector> ELECTORS =
             Table.of(MODULE, "electors", QuorumProto.Elector.getDefaultInstance());
     public static final Table<QuorumProto.Electorate> ELECTORATES =
@@ -44,7 +42,6 @@ public final class QuorumTables {
             TOTALS,
             TOPICS,
             TALLIES,
-            INSTANCES,
             ELECTORS,
             ELECTORATES,
             GROUPS,

@@ -33,7 +33,7 @@ record DecisionEnd(WriteContext context) {
         Decision closed =
                 new DecisionWriter(context).close(open, new Closing(status, context.height(), context.time()));
         if (!uncharged) {
-            Quotas.release(context, closed.opening().holder().id(), 1, 0);
+            Quotas.release(context, closed.opening().member(), 1, 0);
         }
         if (status == Status.DECIDED) {
             Quotas.updateTotals(context, totals -> totals.setDecided(totals.getDecided() + 1));

@@ -52,11 +52,11 @@ record DecisionUpkeep(WriteContext context) implements Prunings.Released {
                 ? Charges.ofCommitment(ballot.getInstance()) + value
                 : Charges.of(ballot.getInstance(), ballot.getValue());
         long keptAsResult = decision.count().isLedBy(ballot.getNumber()) ? value : 0;
-        Quotas.release(context, InstanceRules.holder(context, ballot.getInstance()), 0, charged - keptAsResult);
+        Quotas.release(context, InstanceRules.member(ballot.getInstance()), 0, charged - keptAsResult);
     }
 
     @Override
     public void electors(Decision decision, List<Elector> electors) {
-        Quotas.release(context, decision.opening().holder().id(), 0, Charges.of(electors));
+        Quotas.release(context, decision.opening().member(), 0, Charges.of(electors));
     }
 }

@@ -27,7 +27,7 @@ final class OpeningRules {
 
     static QuorumResult open(CallContext context, OpenDecision operation) {
         DecisionRules rules = operation.rules();
-        // Otherwise any guest could register a listed id later and vote. A revoked instance may be listed,
+        // A misspelt id could never vote, so each must be registered. A revoked instance may be listed,
         // or its member could veto every opening that has to list it.
         List<VotingInstance> listed = rules.electorate().instances().stream()
                 .map(id -> InstanceRules.registered(context, id))
@@ -40,12 +40,7 @@ final class OpeningRules {
         });
         checkDeadline(context, rules);
         List<Elector> electors = VotingWeights.electors(context, rules, listed);
-        Quotas.charge(
-                context,
-                Topics.holder(context, operation.decision()),
-                0,
-                1,
-                Charges.of(operation.decision()) + Charges.of(electors));
+        Quotas.charge(context, 1, Charges.of(operation.decision()) + Charges.of(electors));
         Decision decision = open(context, operation.decision(), rules, electors);
         new DecisionWriter(context).save(decision);
         return new QuorumResult.Opened(
@@ -80,7 +75,7 @@ final class OpeningRules {
         Opening opening = new Opening(
                 context.getOrDefault(QuorumTables.TOTALS, "").getDecisions(),
                 context.sender(),
-                Topics.holder(context, topic).member(),
+                context.member(),
                 context.height(),
                 context.time(),
                 context.transactionId());
@@ -98,20 +93,7 @@ final class OpeningRules {
     // ledger.md, Transactions: by its opener, after the retention: drops the votes, keeps the result
     static QuorumResult prune(CallContext context, PruneDecision operation) {
         Decision decision = decision(context, operation.decision());
-        // A member's keys change, so any that may write the topic acts as the opener.
-        if (Topics.isShared(context, decision.topic())) {
-            boolean isOpenersOperator = context.isOperator()
-                    && context.member().equals(decision.opening().member());
-            if (!isOpenersOperator && !decision.opening().opener().equals(context.sender())) {
-                throw QuorumFailures.NOT_OPENER.reject();
-            }
-        } else if (decision.opening().member().isPresent()) {
-            if (!context.mayWrite(decision.topic())) {
-                throw QuorumFailures.FOREIGN_TOPIC.reject();
-            }
-        } else if (!decision.opening().opener().equals(context.sender())) {
-            throw QuorumFailures.NOT_OPENER.reject();
-        }
+        checkMayPrune(context, decision);
         if (decision.pruned()) {
             throw QuorumFailures.ALREADY_PRUNED.reject();
         }
@@ -133,6 +115,20 @@ final class OpeningRules {
         new DecisionUpkeep(context).prune(closed);
         QuorumEvents.emit(context, QuorumEvents.DECISION_PRUNED, closed);
         return new QuorumResult.Pruned(closed.topic());
+    }
+
+    private static void checkMayPrune(CallContext context, Decision decision) {
+        Opening opening = decision.opening();
+        if (Topics.isShared(context, decision.topic())) {
+            // No prefix covers a shared topic, so the only instance key that may prune it is the one that opened it.
+            boolean isOpenersOperator = context.isOperator() && context.member().equals(opening.member());
+            if (!isOpenersOperator && !opening.opener().equals(context.sender())) {
+                throw QuorumFailures.NOT_OPENER.reject();
+            }
+        } else if (!context.mayWrite(decision.topic())) {
+            // A member's keys change, so any key that may write the topic acts as the opener.
+            throw QuorumFailures.FOREIGN_TOPIC.reject();
+        }
     }
 
     /** The decision on a topic, which must have one. */

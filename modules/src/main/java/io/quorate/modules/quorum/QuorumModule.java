@@ -27,7 +27,6 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
     private static final Duration MAX_RETENTION = Duration.ofDays(36_500);
 
     private static final Settings DEFAULTS = Settings.newBuilder()
-            .setMaxInstances(10_000)
             .setMaxOpenDecisions(100_000)
             .setMaxBytes(1L << 30)
             .setRetentionMillis(Duration.ofDays(7).toMillis())
@@ -50,7 +49,7 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
 
     @Override
     public void initialize(Store store, Settings settings) {
-        if (settings.getMaxInstances() < 0 || settings.getMaxOpenDecisions() < 0 || settings.getMaxBytes() < 0) {
+        if (settings.getMaxOpenDecisions() < 0 || settings.getMaxBytes() < 0) {
             throw new IllegalArgumentException("a quota must not be negative");
         }
         if (settings.getRetentionMillis() < 0 || settings.getRetentionMillis() > MAX_RETENTION.toMillis()) {
@@ -82,9 +81,7 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
     }
 
     private static QuorumResult apply(CallContext context, QuorumOperation operation) {
-        if (operation instanceof QuorumOperation.RegisterInstance register) {
-            return InstanceRules.register(context, register);
-        } else if (operation instanceof QuorumOperation.CastVote vote) {
+        if (operation instanceof QuorumOperation.CastVote vote) {
             return VoteRules.cast(context, vote);
         } else if (operation instanceof QuorumOperation.OpenDecision open) {
             return OpeningRules.open(context, open);
@@ -111,13 +108,12 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
     }
 
     private static Message instance(ReadContext context, String id) {
-        VotingInstance voter = InstanceRules.registered(context, id);
-        return context.get(QuorumTables.INSTANCES, id).orElseGet(() -> {
-            QuorumProto.Instance.Builder ofMember =
-                    QuorumProto.Instance.newBuilder().setId(id);
-            voter.key().ifPresent(key -> ofMember.setAccount(ByteString.copyFrom(key.toBytes())));
-            return ofMember.build();
-        });
+        QuorumProto.Instance.Builder instance =
+                QuorumProto.Instance.newBuilder().setId(id);
+        InstanceRules.registered(context, id)
+                .key()
+                .ifPresent(key -> instance.setAccount(ByteString.copyFrom(key.toBytes())));
+        return instance.build();
     }
 
     private static Message describe(Decision decision, BlockTime now) {

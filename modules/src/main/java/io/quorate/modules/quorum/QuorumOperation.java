@@ -21,13 +21,6 @@ public sealed interface QuorumOperation extends Operation {
     /** Maximum length of a vote's value, in bytes of UTF-8. */
     int MAX_VOTE_BYTES = 4096;
 
-    /** Binds a guest's instance id to the sender's key. Members register theirs in the module "members". */
-    record RegisterInstance(String instanceId) implements QuorumOperation {
-        public RegisterInstance {
-            Texts.instanceId(instanceId);
-        }
-    }
-
     /**
      * Casts the vote of an instance in an open ballot.
      *
@@ -81,7 +74,7 @@ public sealed interface QuorumOperation extends Operation {
         }
     }
 
-    /** Drops the votes of a decision after the retention time and keeps its result. Only the opener may send it. */
+    /** Drops the votes of a decision after the retention time and keeps its result. Only the opener's member may send it. */
     record PruneDecision(String decision) implements QuorumOperation {
         public PruneDecision {
             Texts.topic(decision);
@@ -96,9 +89,7 @@ public sealed interface QuorumOperation extends Operation {
     @Override
     default QuorumProto.Call call() {
         QuorumProto.Call.Builder call = QuorumProto.Call.newBuilder();
-        if (this instanceof RegisterInstance register) {
-            call.getRegisterBuilder().setInstanceId(register.instanceId());
-        } else if (this instanceof CastVote vote) {
+        if (this instanceof CastVote vote) {
             call.getVoteBuilder()
                     .setInstanceId(vote.instanceId())
                     .setDecision(vote.decision())
@@ -133,7 +124,6 @@ public sealed interface QuorumOperation extends Operation {
         QuorumProto.Commit commit = call.getCommit();
         QuorumProto.Reveal reveal = call.getReveal();
         return switch (call.getKindCase()) {
-            case REGISTER -> new RegisterInstance(call.getRegister().getInstanceId());
             case VOTE ->
                 new CastVote(
                         vote.getInstanceId(),

@@ -1,20 +1,12 @@
 package io.quorate.modules.quorum;
 
-import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Result;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.proto.QuorumProto;
 import java.util.Optional;
 
 /** The results of the module "quorum" as records. */
 public sealed interface QuorumResult extends Result {
-    /**
-     * The instance is bound to the key.
-     *
-     * @param created false if the key had registered the instance before
-     */
-    record Registered(String instanceId, PublicKey publicKey, boolean created) implements QuorumResult {}
 
     /**
      * The vote was counted, cast or revealed.
@@ -63,12 +55,7 @@ public sealed interface QuorumResult extends Result {
     @Override
     default QuorumProto.Result message() {
         QuorumProto.Result.Builder result = QuorumProto.Result.newBuilder();
-        if (this instanceof Registered registered) {
-            result.getRegisteredBuilder()
-                    .setInstanceId(registered.instanceId())
-                    .setAccount(ByteString.copyFrom(registered.publicKey().toBytes()))
-                    .setCreated(registered.created());
-        } else if (this instanceof Voted voted) {
+        if (this instanceof Voted voted) {
             result.getVotedBuilder()
                     .setDecision(voted.decision())
                     .setVoteCount(voted.voteCount())
@@ -95,16 +82,10 @@ public sealed interface QuorumResult extends Result {
      */
     static QuorumResult decode(byte[] encoded) {
         QuorumProto.Result result = Result.decode(QuorumProto.Result.getDefaultInstance(), encoded);
-        QuorumProto.Result.Registered registered = result.getRegistered();
         QuorumProto.Result.Voted voted = result.getVoted();
         QuorumProto.Result.Opened opened = result.getOpened();
         QuorumProto.Result.Committed committed = result.getCommitted();
         return switch (result.getKindCase()) {
-            case REGISTERED ->
-                new Registered(
-                        registered.getInstanceId(),
-                        PublicKey.of(registered.getAccount().toByteArray()),
-                        registered.getCreated());
             case VOTED ->
                 new Voted(
                         voted.getDecision(),

@@ -1,31 +1,19 @@
 package io.quorate.modules.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.Store;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.proto.QuorumProto;
 import java.util.function.UnaryOperator;
 
-/** Counts what each member or guest holds against its quotas, and the totals. See ledger.md, Decisions. */
+/** Counts what each member holds against its quotas, and the totals. See ledger.md, Decisions. */
 final class Quotas {
     private Quotas() {}
 
-    /**
-     * Charges the holder of a name, and rejects the call if that exceeds a quota.
-     *
-     * @param name a topic that the sender may write, or its instance
-     */
-    static void charge(CallContext context, String name, long instances, long openDecisions, long bytes) {
-        charge(context, Holder.of(context, name), instances, openDecisions, bytes);
-    }
-
-    static void charge(CallContext context, Holder holder, long instances, long openDecisions, long bytes) {
+    /** Charges the sender's member, and rejects the call if that exceeds a quota. */
+    static void charge(CallContext context, long openDecisions, long bytes) {
         QuorumProto.Settings quotas = context.settings(QuorumProto.Settings.class);
-        QuorumProto.Usage now = add(context, holder.id(), instances, openDecisions, bytes);
-        if (instances > 0 && now.getInstances() > quotas.getMaxInstances()) {
-            throw QuorumFailures.TOO_MANY_INSTANCES.reject(quotas.getMaxInstances());
-        }
+        QuorumProto.Usage now = add(context, context.member(), openDecisions, bytes);
         if (openDecisions > 0 && now.getOpenDecisions() > quotas.getMaxOpenDecisions()) {
             throw QuorumFailures.TOO_MANY_OPEN_DECISIONS.reject(quotas.getMaxOpenDecisions());
         }
@@ -34,9 +22,8 @@ final class Quotas {
         }
     }
 
-    /** @param holder a {@link Holder#id} */
-    static void release(Store store, String holder, long openDecisions, long bytes) {
-        add(store, holder, 0, -openDecisions, -bytes);
+    static void release(Store store, String member, long openDecisions, long bytes) {
+        add(store, member, -openDecisions, -bytes);
     }
 
     static void updateTotals(Store store, UnaryOperator<QuorumProto.Totals.Builder> change) {
@@ -44,14 +31,13 @@ final class Quotas {
         store.put(QuorumTables.TOTALS, "", change.apply(before.toBuilder()).build());
     }
 
-    private static QuorumProto.Usage add(Store store, String holder, long instances, long openDecisions, long bytes) {
-        QuorumProto.Usage before = store.getOrDefault(QuorumTables.USAGE, holder);
+    private static QuorumProto.Usage add(Store store, String member, long openDecisions, long bytes) {
+        QuorumProto.Usage before = store.getOrDefault(QuorumTables.USAGE, member);
         QuorumProto.Usage after = QuorumProto.Usage.newBuilder()
-                .setInstances(before.getInstances() + instances)
                 .setOpenDecisions(before.getOpenDecisions() + openDecisions)
                 .setBytes(before.getBytes() + bytes)
                 .build();
-        store.put(QuorumTables.USAGE, holder, after);
+        store.put(QuorumTables.USAGE, member, after);
         return after;
     }
 }

@@ -47,7 +47,7 @@ final class SecretBallotRules {
     static QuorumResult commit(CallContext context, CommitBallot commit) {
         Decision decision = decision(context, commit.instanceId(), commit.decision());
         checkCommit(context, commit, decision);
-        Quotas.charge(context, commit.instanceId(), 0, 0, Charges.ofCommitment(commit.instanceId()));
+        Quotas.charge(context, 0, Charges.ofCommitment(commit.instanceId()));
         DecisionWriter writer = new DecisionWriter(context);
         Elector elector = VoteRules.elector(context, decision, commit.instanceId());
         Decision after = writer.commit(decision, elector, context.sender(), commit.commitment(), Origins.of(context));
@@ -60,7 +60,7 @@ final class SecretBallotRules {
     static QuorumResult reveal(CallContext context, RevealBallot reveal) {
         Decision decision = decision(context, reveal.instanceId(), reveal.decision());
         QuorumProto.Ballot ballot = checkReveal(context, reveal, decision);
-        Quotas.charge(context, reveal.instanceId(), 0, 0, Charges.ofValue(reveal.value()));
+        Quotas.charge(context, 0, Charges.ofValue(reveal.value()));
         Decision counted = new DecisionWriter(context).reveal(decision, ballot, reveal.value(), Origins.of(context));
         return VoteRules.counted(context, counted, reveal.instanceId(), reveal.value(), false);
     }

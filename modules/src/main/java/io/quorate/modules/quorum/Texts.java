@@ -1,7 +1,6 @@
 package io.quorate.modules.quorum;
 
 import io.quorate.chain.module.Encoding;
-import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
 
 /**
@@ -11,11 +10,9 @@ final class Texts {
 
     private Texts() {}
 
-    // ledger.md, Transactions: an instance id is 1-64 of [A-Za-z0-9._-], after its member and a slash if it has one
+    // ledger.md, Transactions: an instance id is its member, a slash, and 1-64 of [A-Za-z0-9._-]
     static String instanceId(String id) {
-        return Names.member(id).isPresent()
-                ? Names.requireFull("an instance id", id)
-                : Identifiers.require("an instance id", id);
+        return Names.requireFull("an instance id", id);
     }
 
     // ledger.md, Decisions: a topic is 1-128 characters

@@ -1,7 +1,6 @@
 package io.quorate.modules.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.Names;
 
 /**
@@ -18,10 +17,5 @@ final class Topics {
 
     static boolean isShared(CallContext context, String topic) {
         return context.isDevelopment() && Names.member(topic).isEmpty();
-    }
-
-    /** Whose quota counts a decision that the sender opens. */
-    static Holder holder(CallContext context, String topic) {
-        return isShared(context, topic) ? new Holder(context.sender(), context.member()) : Holder.of(context, topic);
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.modules.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.chain.module.Names;
 import io.quorate.modules.ballots.Origins;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.DecisionRules;
@@ -57,13 +56,10 @@ final class VoteRules {
         decision.ifPresentOrElse(opened -> checkOpened(context, vote, opened), () -> checkFirst(context, vote));
     }
 
-    // members.md, Names: only its member creates a topic, and an electorate without a list is that member's own
+    // members.md, Names: only its member creates a topic
     private static void checkFirst(CallContext context, CastVote vote) {
         if (!Topics.mayOpen(context, vote.decision())) {
             throw QuorumFailures.NOT_OPENED_YET.reject();
-        }
-        if (!Topics.holder(context, vote.decision()).member().equals(Names.member(vote.instanceId()))) {
-            throw QuorumFailures.NOT_OPENERS_INSTANCE.reject(vote.instanceId());
         }
     }
 
@@ -103,8 +99,8 @@ final class VoteRules {
 
     private static void charge(CallContext context, CastVote vote, boolean opens) {
         long bytes = Charges.of(vote.instanceId(), vote.value()) + (opens ? Charges.of(vote.decision()) : 0);
-        // A first vote and its topic have the same holder.
-        Quotas.charge(context, vote.instanceId(), 0, opens && !opensAndCloses(vote) ? 1 : 0, bytes);
+
+        Quotas.charge(context, opens && !opensAndCloses(vote) ? 1 : 0, bytes);
     }
 
     /** The first vote on a decision with one elector also closes it, so it never counts as open. */

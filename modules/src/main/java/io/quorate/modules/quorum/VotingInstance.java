@@ -4,9 +4,12 @@ import io.quorate.crypto.signature.PublicKey;
 import java.util.Optional;
 
 /**
- * A registered instance, of a member or of a guest.
+ * A registered instance.
  *
  * @param key the key that votes for it now; empty if that was revoked
- * @param member empty for a guest's instance
  */
-record VotingInstance(String id, Optional<PublicKey> key, Optional<String> member) {}
+record VotingInstance(String id, Optional<PublicKey> key) {
+    String member() {
+        return InstanceRules.member(id);
+    }
+}

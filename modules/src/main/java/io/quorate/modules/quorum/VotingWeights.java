@@ -70,10 +70,7 @@ final class VotingWeights {
         if (weighting == Weighting.EQUAL) {
             return new Share(instance.id(), key, 1);
         }
-        PublicKey account = instance.member()
-                .flatMap(context::memberAccount)
-                .or(instance::key)
-                .orElseThrow();
+        PublicKey account = context.memberAccount(instance.member()).orElseThrow();
         long stake = context.stake(account).orElse(0);
         if (stake == 0) {
             return new Share(

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
-import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
@@ -69,31 +68,22 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
 
     private static Result put(CallContext context, KvProto.Put put) {
         String key = put.getKey();
-        Holder writer = writer(context, key);
-        Optional<Entry> before = ownEntry(context, writer, key);
+        Optional<Entry> before = writable(context, key);
         if (!matches(put, before.map(Entry::getValue))) {
             throw (before.isPresent() ? KvFailures.OTHER_VALUE : KvFailures.VALUE_ABSENT).reject();
         }
         Entry after = Entry.newBuilder()
                 .setValue(put.getValue())
-                .setOwner(ByteString.copyFrom(writer.key().toBytes()))
-                .setMember(writer.member().orElse(""))
+                .setOwner(ByteString.copyFrom(context.sender().toBytes()))
                 .setHeight(context.height().number())
                 .build();
-        if (before.isPresent() && before.get().getMember().equals(after.getMember())) {
+        if (before.isPresent()) {
             charge(
                     context,
-                    writer,
                     0,
                     put.getValue().size() - (long) before.get().getValue().size());
         } else {
-            // A guest may have written the key before its namespace had a member.
-            before.ifPresent(entry -> release(context, put.getKeyBytes(), entry));
-            charge(
-                    context,
-                    writer,
-                    1,
-                    (long) put.getValue().size() + put.getKeyBytes().size());
+            charge(context, 1, (long) put.getValue().size() + put.getKeyBytes().size());
         }
         context.put(VALUES, key, after);
         Result.Builder result = Result.newBuilder();
@@ -106,50 +96,34 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
 
     private static Result delete(CallContext context, KvProto.Delete delete) {
         String key = delete.getKey();
-        Entry entry = ownEntry(context, writer(context, key), key).orElseThrow(KvFailures.NO_SUCH_KEY::reject);
+        Entry entry = writable(context, key).orElseThrow(KvFailures.NO_SUCH_KEY::reject);
         if (delete.hasIfValue() && !delete.getIfValue().equals(entry.getValue())) {
             throw KvFailures.OTHER_VALUE.reject();
         }
-        release(context, delete.getKeyBytes(), entry);
+        charge(
+                context,
+                -1,
+                -(long) entry.getValue().size() - delete.getKeyBytes().size());
         context.delete(VALUES, key);
         return Result.newBuilder().setDeleted(key).build();
     }
 
-    // members.md, Names: only its member creates or changes a key
-    private static Holder writer(CallContext context, String key) {
+    /** The entry of a key that the sender may write. Only its member creates or changes a key (members.md, Names). */
+    private static Optional<Entry> writable(CallContext context, String key) {
         if (!context.mayWrite(key)) {
             throw KvFailures.FOREIGN_KEY.reject();
         }
-        return Holder.of(context, key);
+        return context.get(VALUES, key);
     }
 
-    /** The entry of a key. Outside a member's namespace it must be the writer's. */
-    private static Optional<Entry> ownEntry(CallContext context, Holder writer, String key) {
-        Optional<Entry> entry = context.get(VALUES, key);
-        if (entry.isPresent()
-                && writer.member().isEmpty()
-                && !holder(entry.get()).equals(writer)) {
-            throw KvFailures.NOT_KEY_OWNER.reject();
-        }
-        return entry;
-    }
-
-    private static Holder holder(Entry entry) {
-        return Holder.stored(entry.getOwner().toByteArray(), entry.getMember());
-    }
-
-    private static void release(CallContext context, ByteString key, Entry entry) {
-        charge(context, holder(entry), -1, -(long) entry.getValue().size() - key.size());
-    }
-
-    /** Counts against the holder's quotas. Negative amounts never fail. */
-    private static void charge(CallContext context, Holder holder, long keys, long bytes) {
+    /** Counts against the quotas of the sender's member. Negative amounts never fail. */
+    private static void charge(CallContext context, long keys, long bytes) {
         if (keys == 0 && bytes == 0) {
             return;
         }
         Settings quotas = context.settings(Settings.class);
-        String account = holder.id();
-        Usage before = context.getOrDefault(USAGE, account);
+
+        Usage before = context.getOrDefault(USAGE, context.member());
         Usage after = Usage.newBuilder()
                 .setKeys(before.getKeys() + keys)
                 .setBytes(before.getBytes() + bytes)
@@ -160,7 +134,7 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
         if (bytes > 0 && after.getBytes() > quotas.getMaxBytes()) {
             throw KvFailures.STATE_QUOTA_EXCEEDED.reject(quotas.getMaxBytes());
         }
-        context.put(USAGE, account, after);
+        context.put(USAGE, context.member(), after);
         if (keys != 0) {
             long total = context.getOrDefault(TOTALS, "").getKeys() + keys;
             context.put(TOTALS, "", Totals.newBuilder().setKeys(total).build());

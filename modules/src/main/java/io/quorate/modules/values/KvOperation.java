@@ -16,7 +16,7 @@ public sealed interface KvOperation extends Operation {
     int MAX_VALUE_BYTES = 32 * 1024;
 
     /**
-     * Sets the value of a key. A member's keys are in its namespace; a guest owns those that it wrote first.
+     * Sets the value of a key. The key must lie in the namespace of the sender's member.
      *
      * @param expected the condition on the current value; if absent, there is none
      */
@@ -31,7 +31,7 @@ public sealed interface KvOperation extends Operation {
     }
 
     /**
-     * Deletes a key and its ownership.
+     * Deletes a key.
      *
      * @param expected the required current value; if absent, any
      */

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * An entry of the key-value store.
  *
- * @param owner the key of the last write; outside a member's namespace only this key may change or delete the entry
+ * @param owner the address of the key that wrote it last
  * @param height the block of the last write
  */
 public record StoredValue(Bytes value, PublicKey owner, Height height) {

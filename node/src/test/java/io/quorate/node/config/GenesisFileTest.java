@@ -70,15 +70,15 @@ class GenesisFileTest {
     @Test
     void theChainIdIsTheTaggedHashOfTheCanonicalContent() {
         String canonical =
-                ("{'format':'quorate-genesis-1','name':'dev','development':true,'access':'members','time':'2025-01-01T00:00:00Z',"
+                ("{'format':'quorate-genesis-1','name':'dev','development':true,'time':'2025-01-01T00:00:00Z',"
                                 + "'scheme':'ed25519','delta':'250ms','blockInterval':'1000ms','epochDuration':'20000ms',"
                                 + "'maxBlockBytes':1048576,'maxBlockTransactions':5000,'maxBlockOperations':10000,"
                                 + "'validators':[{'name':'alice',"
                                 + "'consensusKey':'4ea33eb10e1aa6866b69a65bb705899bbc0ecd1afd2a34692183b69511292f9c',"
-                                + "'accountKey':'d3116cc183573c1518228552560cac6aca4b2b0e6d566b167a48bb503cd463e7','stake':100}],"
-                                + "'staking':{'equivocationPenalty':500,'invalidProposalPenalty':100,'reputation':true,'age':true,"
-                                + "'allotments':[]},'modules':["
-                                + "{'name':'quorum','version':1,'settings':'08904e10a08d06188080808004208088b2a002'},"
+                                + "'account':'d3116cc183573c1518228552560cac6aca4b2b0e6d566b167a48bb503cd463e7','stake':100}],"
+                                + "'staking':{'equivocationPenalty':500,'invalidProposalPenalty':100,'reputation':true,'age':true},"
+                                + "'modules':["
+                                + "{'name':'quorum','version':1,'settings':'08a08d06108080808004188088b2a002'},"
                                 + "{'name':'kv','version':1,'settings':'08c0843d108080808004'}]}")
                         .replace('\'', '"');
         Genesis dev = parse(withoutMemberFiles("dev"));
@@ -113,7 +113,7 @@ class GenesisFileTest {
                         LOCAL.replace("\"1s\"", "\"1000ms\"").replace("00:00:00Z", "01:00:00+01:00"),
                         LOCAL.replace("4ea33eb1", "4EA33EB1").replace("\"maxBlockOperations\" : 10000,", ""),
                         withStaking("{\"age\":true}"),
-                        withQuorum("{'max_instances':'10000'}")))
+                        withQuorum("{'max_open_decisions':'100000'}")))
                 .allSatisfy(text -> assertThat(parse(text)).isEqualTo(parse(LOCAL)));
     }
 
@@ -124,7 +124,7 @@ class GenesisFileTest {
                                 LOCAL.replace("250ms", "251ms"),
                                 LOCAL.replace("bob", "rob"),
                                 withStaking("{\"age\":false}"),
-                                withQuorum("{'maxInstances':0}"),
+                                withQuorum("{'maxOpenDecisions':0}"),
                                 withModules("[]"))
                         .map(text -> parse(text).chain()))
                 .doesNotHaveDuplicates();
@@ -150,8 +150,7 @@ class GenesisFileTest {
     void missingStakingKeysHaveTheirDefaults() {
         assertThat(parse(LOCAL).staking()).isEqualTo(Staking.DEFAULT);
         assertThat(parse(withStaking("{}")).staking()).isEqualTo(Staking.DEFAULT);
-        assertThat(parse(withStaking("{ \"age\" : false }")).staking())
-                .isEqualTo(new Staking(500, 100, true, false, List.of()));
+        assertThat(parse(withStaking("{ \"age\" : false }")).staking()).isEqualTo(new Staking(500, 100, true, false));
     }
 
     @Test
@@ -165,18 +164,11 @@ class GenesisFileTest {
 
     @Test
     void stakingErrorsNameTheKeyAndTheProblem() {
-        String alices = parse(LOCAL).members().get(0).accountKey().toHex();
         refuses(
-                withStaking(
-                        "{ \"equivocationPenalty\" : 10001, \"agee\" : true, \"allotments\" : [ { \"accountKey\" : \""
-                                + alices + "\", \"stake\" : 0 } ] }"),
+                withStaking("{ \"equivocationPenalty\" : 10001, \"agee\" : true }"),
                 "staking.agee: unknown key; did you mean \"age\"?",
-                "staking.allotments[0].stake: must be between 1 and 2305843009213693952",
                 "staking.equivocationPenalty: must be between 0 and 10000");
-        refuses(
-                withStaking("{ \"allotments\" : [ { \"accountKey\" : \"" + account("x")
-                        + "\", \"stake\" : 2305843009213693952 } ] }"),
-                "the total stake exceeds 2^61");
+        refuses(LOCAL.replace("\"stake\" : 100", "\"stake\" : 2305843009213693952"), "the total stake exceeds 2^61");
     }
 
     private static String withModules(String modules) {
@@ -195,14 +187,14 @@ class GenesisFileTest {
                 QuorumModule.SCHEMA.decodeSettings(genesis.modules().get(0).settings());
 
         assertThat(settings.getRetentionMillis()).isZero();
-        assertThat(settings.getMaxInstances()).isEqualTo(10_000);
+        assertThat(settings.getMaxOpenDecisions()).isEqualTo(100_000);
         assertThat(settings.getWeights(0).getWeight()).isEqualTo(7);
         assertThat(GenesisFile.parse(GenesisFile.write(genesis), "it")).isEqualTo(genesis);
     }
 
     @Test
     void moduleErrorsNameTheModuleAndTheProblem() {
-        refuses(withQuorum("{'keyz':1}"), "modules[0]: Cannot find field: keyz", "expected {maxInstances, ");
+        refuses(withQuorum("{'keyz':1}"), "modules[0]: Cannot find field: keyz", "expected {maxOpenDecisions, ");
         refuses(withQuorum("{'maxBytes':-1}"), "module quorum rejects its settings: a quota must not be negative");
         refuses(
                 withQuorum("{'weights':[{'account':'ab','weight':1}]}"),
@@ -253,8 +245,8 @@ class GenesisFileTest {
                         "\"consensusKey\" : \"[0-9a-f]{64}\"", "\"consensusKey\" : \"" + "0".repeat(64) + "\""),
                 "validators[0].consensusKey: is not a valid ed25519 key");
         refuses(
-                LOCAL.replaceFirst("\"accountKey\" : \"[0-9a-f]{64}\"", "\"accountKey\" : \"abc\""),
-                "validators[0].accountKey: has 3 characters; a key of ed25519 has 64 hexadecimal digits");
+                LOCAL.replaceFirst("\"account\" : \"[0-9a-f]{64}\"", "\"account\" : \"abc\""),
+                "validators[0].account: has 3 characters; a key of ed25519 has 64 hexadecimal digits");
     }
 
     @Test
@@ -262,10 +254,10 @@ class GenesisFileTest {
         String bobsKey = parse(LOCAL).members().get(1).consensusKey().toHex();
         String alicesKey = parse(LOCAL).members().get(0).consensusKey().toHex();
 
-        String bobsAccount = parse(LOCAL).members().get(1).accountKey().toHex();
-        String alicesAccount = parse(LOCAL).members().get(0).accountKey().toHex();
+        String bobsAccount = parse(LOCAL).members().get(1).account().toHex();
+        String alicesAccount = parse(LOCAL).members().get(0).account().toHex();
 
-        refuses(LOCAL.replace(bobsAccount, alicesAccount), "validators[1].accountKey: is a duplicate");
+        refuses(LOCAL.replace(bobsAccount, alicesAccount), "validators[1].account: is a duplicate");
         refuses(LOCAL.replace(bobsKey, alicesKey), "validators[1].consensusKey: is a duplicate");
         refuses(LOCAL.replace("\"bob\"", "\"alice\""), "validators[1].name: is a duplicate");
     }
@@ -325,14 +317,6 @@ class GenesisFileTest {
     }
 
     @Test
-    void onlyAnOpenChainHasAllotments() {
-        refuses(
-                withStaking("{ \"allotments\" : [ { \"accountKey\" : \"" + account("x") + "\", \"stake\" : 7 } ] }")
-                        .replace("\"open\"", "\"members\""),
-                "only an open chain has allotments");
-    }
-
-    @Test
     void developmentKeysAreRefusedOnOtherChains() {
         refuses(
                 LOCAL.replace("\"development\" : true", "\"development\" : false"),
@@ -373,7 +357,7 @@ class GenesisFileTest {
     @Test
     void anAddressMustBeOfTheChainsSchemeAndNotPubliclyKnown() {
         String text = new String(Chains.bytes("local4-pq"), StandardCharsets.UTF_8);
-        String address = Chains.load("local4-pq").members().get(0).accountKey().toHex();
+        String address = Chains.load("local4-pq").members().get(0).account().toHex();
 
         assertThatThrownBy(() -> GenesisFormat.parse(
                         text.replace(address, "0701" + address.substring(4)).getBytes(StandardCharsets.UTF_8),
@@ -381,6 +365,6 @@ class GenesisFileTest {
                 .hasMessageContaining("is not a valid ed25519+ml-dsa-65 address");
         assertThatThrownBy(() -> GenesisFormat.parse(
                         text.replace(": true", ": false").getBytes(StandardCharsets.UTF_8), "changed"))
-                .hasMessageFindingMatch("accountKey.{0,3}is a public development key");
+                .hasMessageFindingMatch("account.{0,3}is a public development key");
     }
 }

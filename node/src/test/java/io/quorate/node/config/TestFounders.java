@@ -7,7 +7,6 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.Ledger;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +54,6 @@ public final class TestFounders {
                         Stream.of(files)
                                 .map(file -> MemberFiles.founder(file, new VotingPower(100)))
                                 .toList())
-                .withAccess(Access.MEMBERS)
                 .withModules(Ledger.SPECS));
     }
 }

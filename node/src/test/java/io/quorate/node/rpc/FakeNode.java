@@ -50,7 +50,6 @@ import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.tree.TreeNode;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -322,7 +321,6 @@ public final class FakeNode implements NodeService, BlockStore {
                         Duration.ofSeconds(20),
                         new BlockLimits(1 << 20, 1_000),
                         FOUNDERS)
-                .withAccess(Access.MEMBERS)
                 .withModules(Ledger.SPECS);
     }
 

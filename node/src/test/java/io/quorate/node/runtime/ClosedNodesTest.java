@@ -27,7 +27,6 @@ import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.health.PeerSummary;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -90,8 +89,7 @@ class ClosedNodesTest {
                         local.epochDuration(),
                         local.limits(),
                         List.of(acme))
-                .withModules(local.modules())
-                .withAccess(Access.MEMBERS);
+                .withModules(local.modules());
         Path written = Files.write(directory.resolve("closed.json"), GenesisFile.write(genesis));
         // Without bootnodes, a node finds alice by her address in the genesis file.
         cluster = InProcessCluster.in(directory)

@@ -20,10 +20,9 @@ import java.util.Optional;
  * @param epochDuration length of an epoch, in block time
  * @param limits maximum size of a block
  * @param members the first validators, in set order
- * @param staking stake of accounts that are not validators, and the penalties
+ * @param staking the penalties, and what counts in a leader weight
  * @param restart the chain whose state this one begins with, if any
  * @param modules the modules that the chain runs, in the order of their upkeep
- * @param access who may connect and write
  * @param storageBudget how much each member may make the nodes store
  */
 public record Genesis(
@@ -40,21 +39,20 @@ public record Genesis(
         Staking staking,
         Optional<Restart> restart,
         List<ModuleSpec> modules,
-        Access access,
         StorageBudget storageBudget) {
     /**
      * A founding member with its validator.
      *
      * @param consensusKey signs its votes
-     * @param accountKey the address of its first owner key
+     * @param account the address of its first owner key
      * @param file an encoded {@code quorate.members.MemberFile} with all its keys. Without one, as on development chains,
      *     the account key is both owner key and operator key
      */
     public record Member(
-            String name, PublicKey consensusKey, PublicKey accountKey, VotingPower stake, Optional<ByteString> file) {
+            String name, PublicKey consensusKey, PublicKey account, VotingPower stake, Optional<ByteString> file) {
         /** A founder without a member file. */
-        public Member(String name, PublicKey consensusKey, PublicKey accountKey, VotingPower stake) {
-            this(name, consensusKey, accountKey, stake, Optional.empty());
+        public Member(String name, PublicKey consensusKey, PublicKey account, VotingPower stake) {
+            this(name, consensusKey, account, stake, Optional.empty());
         }
     }
 
@@ -73,7 +71,7 @@ public record Genesis(
         modules = List.copyOf(modules);
     }
 
-    /** A new open chain with {@link Staking#DEFAULT}, the default storage budget, and without modules. */
+    /** A new chain with {@link Staking#DEFAULT}, the default storage budget, and without modules. */
     public Genesis(
             ChainId chain,
             String name,
@@ -99,7 +97,6 @@ public record Genesis(
                 Staking.DEFAULT,
                 Optional.empty(),
                 List.of(),
-                Access.OPEN,
                 StorageBudget.defaultFor(development));
     }
 
@@ -118,7 +115,6 @@ public record Genesis(
                 staking,
                 restart,
                 modules,
-                access,
                 storageBudget);
     }
 
@@ -138,7 +134,6 @@ public record Genesis(
                 other,
                 restart,
                 modules,
-                access,
                 storageBudget);
     }
 
@@ -158,27 +153,6 @@ public record Genesis(
                 staking,
                 restart,
                 others,
-                access,
-                storageBudget);
-    }
-
-    /** The same with another kind of access. It keeps the chain id. */
-    public Genesis withAccess(Access other) {
-        return new Genesis(
-                chain,
-                name,
-                development,
-                time,
-                scheme,
-                delta,
-                blockInterval,
-                epochDuration,
-                limits,
-                members,
-                staking,
-                restart,
-                modules,
-                other,
                 storageBudget);
     }
 
@@ -198,7 +172,6 @@ public record Genesis(
                 staking,
                 restart,
                 modules,
-                access,
                 other);
     }
 
@@ -236,11 +209,9 @@ public record Genesis(
                         first.equivocationPenalty(),
                         first.invalidProposalPenalty(),
                         staking.reputation(),
-                        staking.age(),
-                        List.of()),
+                        staking.age()),
                 Optional.of(origin),
                 modules,
-                access,
                 first.storageBudget());
     }
 

@@ -16,6 +16,8 @@ public enum RejectionCode implements Rejection.Code {
     LEFT_BEHIND("the node cannot catch up; use another node"),
     UPGRADE_REQUIRED("the node lacks an upgrade; use another node"),
     STOPPED("the node has stopped; use another node"),
+    INSTANCE_TAKEN("the instance is registered under another key; ask for a new key to replace that one"),
+    TOO_MANY_INSTANCES("the node holds the maximum number of instance keys; let the instance keep its own key"),
     MALFORMED_QUERY("the query cannot be decoded, or its module finds it malformed"),
     VERIFICATION_ERROR("verifying it caused an internal error; use another node"),
     INTERNAL("checking or executing it caused an internal error; see the node's log");

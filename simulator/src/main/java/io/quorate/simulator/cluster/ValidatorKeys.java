@@ -7,7 +7,6 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.Ledger;
 import io.quorate.protocol.codec.Limits;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -81,8 +80,7 @@ final class ValidatorKeys {
                         new BlockLimits(
                                 Math.max(MAX_BLOCK_BYTES, Limits.evidenceTransaction(votes)), MAX_BLOCK_TRANSACTIONS),
                         members)
-                .withModules(Ledger.SPECS)
-                .withAccess(Access.MEMBERS);
+                .withModules(Ledger.SPECS);
     }
 
     /** The signer whose seed repeats the hash of a name. */

@@ -58,7 +58,7 @@ final class ValidatorOperators {
     Operation joining(int validator) {
         Signer signer = world.keys().of(validator).first();
         byte[] statement = KeyProofs.join(chain(), world.keys().account(validator), signer.publicKey());
-        return new StakingOperation.Join("node-" + validator, signer.publicKey(), signer.sign(statement));
+        return new StakingOperation.Join(signer.publicKey(), signer.sign(statement));
     }
 
     void rotate(int validator) {

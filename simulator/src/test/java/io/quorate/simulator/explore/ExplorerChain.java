@@ -9,7 +9,6 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.replica.GenesisBlock;
-import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -70,8 +69,7 @@ final class ExplorerChain {
                         epoch,
                         new BlockLimits(1 << 20, 1_000),
                         members)
-                .withModules(Ledger.SPECS)
-                .withAccess(Access.MEMBERS);
+                .withModules(Ledger.SPECS);
         ledger = new SharedGenesis(Ledger.chain(genesis, SCHEME, SCHEME), genesis);
         Commit commit = GenesisBlock.of(genesis, ledger);
         root = commit.block();

@@ -14,7 +14,6 @@ import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.quorum.QuorumFailures;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
@@ -24,6 +23,7 @@ import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.RejectionCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -114,7 +114,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
 
     private static RpcException taken(String name, String problem) {
         return RegisterMethods.refused(
-                QuorumFailures.INSTANCE_TAKEN.code(),
+                RejectionCode.INSTANCE_TAKEN.name(),
                 "instance \"" + name + "\" " + problem
                         + ": to give it a new key, pass newKey (quorate instance register --new-key)");
     }
@@ -122,7 +122,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     private OwnKey create(String name, Member member) throws RpcException {
         RegisterMethods.requireRunning(node);
         Members members = new Members(node.blocks().state());
-        Signer signer = keys.unregistered(name, key -> members.sender(key) instanceof Sender.Guest)
+        Signer signer = keys.unregistered(name, key -> members.sender(key) instanceof Sender.Unknown)
                 .orElseThrow(RegisterMethods::keyLimit);
         ByteString proof = KeyPossession.prove(signer, member.getName(), Members.key(member.getOwner()), Role.INSTANCE);
         return new OwnKey(signer.publicKey(), Bytes.of(proof.toByteArray()));

@@ -7,7 +7,6 @@ import io.quorate.api.rpc.LedgerAnswers.Registered;
 import io.quorate.api.rpc.LedgerAnswers.Revoked;
 import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.quorum.QuorumFailures;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
 import io.quorate.node.rpc.Arguments;
@@ -21,6 +20,7 @@ import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.RejectionCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -82,7 +82,7 @@ final class RegisterMethods {
     }
 
     static RpcException keyLimit() {
-        return refused(QuorumFailures.TOO_MANY_INSTANCES.code(), "this node's instance key limit is reached");
+        return refused(RejectionCode.TOO_MANY_INSTANCES.name(), "this node's instance key limit is reached");
     }
 
     static RpcException refused(String code, String message) {

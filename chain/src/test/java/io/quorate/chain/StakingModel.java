@@ -1,4 +1,4 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import java.math.BigInteger;
 import java.time.Duration;
@@ -65,15 +65,21 @@ final class StakingModel {
 
     private final List<Long> ends = new ArrayList<>(List.of(0L));
 
-    /** Each initial validator has a key with its own name. */
-    StakingModel(Map<String, Long> members, Map<String, Long> outside) {
+    /** The members that have asked to leave since a proposal last set their stake. */
+    private final Set<String> left = new HashSet<>();
+
+    private final List<String> names;
+
+    /** Each member has a consensus key with its own name. Those that are in neither map have no stake. */
+    StakingModel(List<String> names, Map<String, Long> members, Map<String, Long> outside) {
+        this.names = names;
+        names.forEach(name -> owners.put(name, name));
         given.putAll(members);
         given.putAll(outside);
         List<Member> set = new ArrayList<>();
         members.forEach((name, stake) -> {
             set.add(new Member(name, name, stake));
             keys.put(name, name);
-            owners.put(name, name);
         });
         sets.add(set);
     }
@@ -157,6 +163,7 @@ final class StakingModel {
                 .add(FailureCode.JAILED, isJailed(name))
                 .add(FailureCode.CHANGE_PENDING, waits(name))
                 .add(FailureCode.ALREADY_A_VALIDATOR, isIn(name))
+                .add(FailureCode.MEMBER_LEFT, left.contains(name))
                 .add(FailureCode.NO_STAKE, stake(name) == 0)
                 .add(FailureCode.KEY_TAKEN, !owners.getOrDefault(key, name).equals(name))
                 .add(FailureCode.INVALID_KEY, key.equals(NO_KEY))
@@ -176,7 +183,10 @@ final class StakingModel {
                 .add(FailureCode.TOMBSTONED, isBanned(name))
                 .add(FailureCode.JAILED, isJailed(name))
                 .add(FailureCode.CHANGE_PENDING, waits(name))
-                .orElse(() -> queue.add(new Waiting(name, Wish.LEAVE)));
+                .orElse(() -> {
+                    left.add(name);
+                    queue.add(new Waiting(name, Wish.LEAVE));
+                });
     }
 
     Optional<FailureCode> unjail(String name) {
@@ -186,6 +196,7 @@ final class StakingModel {
                 .add(FailureCode.TOMBSTONED, isBanned(name))
                 .add(FailureCode.CHANGE_PENDING, waits(name))
                 .add(FailureCode.NOT_JAILED, !isJailed(name))
+                .add(FailureCode.MEMBER_LEFT, left.contains(name))
                 .add(FailureCode.NO_STAKE, stake(name) == 0)
                 .orElse(() -> queue.add(new Waiting(name, Wish.RETURN)));
     }
@@ -215,24 +226,20 @@ final class StakingModel {
                 .toList());
         boolean quorum = 3 * approved >= 2 * power(set());
         return new Reasons()
-                .add(FailureCode.UNKNOWN_MEMBER, !isMember(signer))
+                .add(FailureCode.UNKNOWN_MEMBER, !names.contains(signer))
                 .add(FailureCode.PROPOSAL_CLOSED, closed.contains(proposal))
                 .add(FailureCode.ALREADY_APPROVED, before.contains(signer) && !quorum)
                 .orElse(() -> {
                     approvals.put(proposal, after);
-                    if (quorum && closed.add(proposal) && isMember(name) && !isBanned(name) && stake < 1L << 61) {
+                    if (quorum && closed.add(proposal) && !isBanned(name) && stake < 1L << 61) {
                         given.merge(name, stake - stake(name), Long::sum);
+                        left.remove(name);
                         Waiting change = new Waiting(name, Wish.POWER);
                         if (isIn(name) && !jailings.containsKey(name) && !queue.contains(change)) {
                             queue.add(change);
                         }
                     }
                 });
-    }
-
-    /** The validators of genesis are members. All others are guests. */
-    private boolean isMember(String name) {
-        return set(1).stream().anyMatch(member -> member.name.equals(name));
     }
 
     /**

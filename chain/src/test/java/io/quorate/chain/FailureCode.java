@@ -1,15 +1,13 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 /** The codes of the built-in modules and of staking, in the order of precedence that the tests demand. */
-enum FailureCode {
+public enum FailureCode {
     /** The operation's bytes are not an operation, or a part of it is outside its limits. */
     MALFORMED_OPERATION,
     /** No instance of that id is registered. */
     NOT_REGISTERED,
     /** The instance, or the key of the store, belongs to another sender. */
     NOT_OWNER,
-    /** The instance id is registered by another sender. */
-    INSTANCE_TAKEN,
     /** {@code totalInstances} is not from 1 to 1,000. */
     INVALID_TOTAL,
     /** There is no decision on that topic. */
@@ -64,6 +62,8 @@ enum FailureCode {
     ALREADY_A_VALIDATOR,
     /** The sender asks to be unjailed, but is not jailed. */
     NOT_JAILED,
+    /** The member has left, and no proposal has set its stake since. */
+    MEMBER_LEFT,
     /** The sender has no stake left. */
     NO_STAKE,
     /** The queue of validators that wait to join is full. */
@@ -88,8 +88,6 @@ enum FailureCode {
     ALREADY_PUNISHED,
     /** The evidence does not prove the fault. */
     INVALID_EVIDENCE,
-    /** The sender has the maximum number of instances. */
-    TOO_MANY_INSTANCES,
     /** The sender has the maximum number of open decisions. */
     TOO_MANY_OPEN_DECISIONS,
     /** The sender owns the maximum number of keys in the store. */

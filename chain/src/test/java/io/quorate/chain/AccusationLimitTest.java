@@ -1,4 +1,4 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * checks and its sender nothing.
  */
 class AccusationLimitTest {
-    private final StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+    private final MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
     private Evidence forged() {
         ConflictingVotes good = (ConflictingVotes) chain.equivocation("d", new Epoch(1), 7);
@@ -32,7 +32,7 @@ class AccusationLimitTest {
     private List<Transaction> accusations(int count) {
         Evidence evidence = forged();
         return IntStream.range(0, count)
-                .mapToObj(i -> chain.transaction(StakingChain.account("a"), new SubmitEvidence(evidence)))
+                .mapToObj(i -> chain.transaction(MemberChain.operator("a"), new SubmitEvidence(evidence)))
                 .toList();
     }
 
@@ -51,9 +51,9 @@ class AccusationLimitTest {
 
     @Test
     void evidenceBesideOtherOperationsDoesNotCountAsAccusation() {
-        Transaction mixed = chain.transaction(StakingChain.account("a"), new Leave(), new SubmitEvidence(forged()));
+        Transaction mixed = chain.transaction(MemberChain.operator("a"), new Leave(), new SubmitEvidence(forged()));
         assertThat(chain.ledger().isAccusation(mixed)).isFalse();
-        assertThat(chain.ledger().isAccusation(chain.transaction(StakingChain.account("a"), new Leave())))
+        assertThat(chain.ledger().isAccusation(chain.transaction(MemberChain.operator("a"), new Leave())))
                 .isFalse();
         assertThat(chain.ledger().isAccusation(accusations(1).get(0))).isTrue();
     }

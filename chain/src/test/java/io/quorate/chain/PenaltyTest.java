@@ -1,9 +1,9 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quorate.chain.module.Result;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.Slash.Reason;
@@ -36,7 +36,7 @@ class PenaltyTest {
 
     @Test
     void equivocationCostsFivePercentAndJailsForGood() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
         chain.accuse(chain.equivocation("d", ONE, 7));
 
@@ -46,12 +46,12 @@ class PenaltyTest {
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:1000 b:1000 c:1000");
         assertThat(chain.fail("d", new Unjail())).isEqualTo("TOMBSTONED");
-        assertThat(chain.fail("d", StakingChain.join("d"))).isEqualTo("TOMBSTONED");
+        assertThat(chain.fail("d", MemberChain.join("d"))).isEqualTo("TOMBSTONED");
     }
 
     @Test
     void equivocationIsPunishedOncePerValidatorAndEpoch() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
         chain.accuse(chain.equivocation("d", ONE, 7));
 
@@ -62,7 +62,7 @@ class PenaltyTest {
 
     @Test
     void aJailedValidatorIsPunishedForEquivocationInAnotherEpoch() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         chain.endEpoch();
 
         chain.accuse(chain.equivocation("d", new Epoch(2), 7));
@@ -73,7 +73,7 @@ class PenaltyTest {
 
     @Test
     void anInvalidProposalCostsOnePercentAndJailsUntilUnjail() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
         chain.accuse(chain.invalidProposal("d", ONE, 7));
 
@@ -82,7 +82,7 @@ class PenaltyTest {
         assertThat(chain.fail("d", new Unjail())).as("it sits out an epoch").isEqualTo("TOO_EARLY");
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:1000 b:1000 c:1000");
-        assertThat(chain.fail("d", StakingChain.join("d"))).isEqualTo("JAILED");
+        assertThat(chain.fail("d", MemberChain.join("d"))).isEqualTo("JAILED");
         chain.succeed("d", new Unjail());
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:1000 b:1000 c:1000 d:990");
@@ -91,7 +91,7 @@ class PenaltyTest {
 
     @Test
     void invalidProposalsForAnyNumberOfViewsCostOnePenaltyInAnEpoch() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
         // A remote signer signs a vote for any later view, whoever leads it.
         chain.accuse(chain.invalidProposal("d", ONE, 1_000_000_000));
@@ -105,7 +105,7 @@ class PenaltyTest {
 
     @Test
     void theCapIsSeparateForEachValidatorEpochAndKindOfFault() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         chain.endEpoch();
 
         chain.accuse(chain.invalidProposal("d", ONE, 7));
@@ -119,9 +119,9 @@ class PenaltyTest {
 
     @Test
     void evidenceBeyondTheCapEntersNeitherTheEvidencePoolNorTheMempool() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         Evidence further = chain.invalidProposal("d", ONE, 8);
-        Transaction transaction = chain.transaction(StakingChain.account("a"), new SubmitEvidence(further));
+        Transaction transaction = chain.transaction(MemberChain.operator("a"), new SubmitEvidence(further));
         assertThat(chain.ledger().checkAdmission(chain.state(), chain.time(), transaction))
                 .isEmpty();
 
@@ -137,7 +137,7 @@ class PenaltyTest {
 
     @Test
     void theRecordOfAnInvalidProposalEndsWithTheEvidenceWindow() {
-        StakingChain chain = StakingChain.of(10, 10, 10, 10);
+        MemberChain chain = MemberChain.of(10, 10, 10, 10);
         chain.accuse(chain.invalidProposal("d", ONE, 7));
         for (int i = 0; i < 4; i++) {
             chain.endEpoch();
@@ -152,21 +152,21 @@ class PenaltyTest {
 
     @Test
     void collusionTakesTheWholeStakeOfAllSignersOfBothCertificates() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
         Evidence ofRed = chain.collusion(ONE, 9, "a", "b", "c", "d");
         chain.accuse(chain.equivocation("a", ONE, 7));
 
-        Result result = chain.succeed("whoever", new SubmitEvidence(ofRed));
+        Slashed result = chain.accuse(ofRed);
 
-        assertThat(((Slashed) result).slashes())
+        assertThat(result.slashes())
                 .as("the result lists all penalties")
                 .extracting(
                         Slash::account, Slash::reason, slash -> slash.penalty().units())
                 .containsExactly(
-                        tuple(StakingChain.account("a"), Reason.COLLUSION, 950L),
-                        tuple(StakingChain.account("b"), Reason.COLLUSION, 1_000L),
-                        tuple(StakingChain.account("c"), Reason.COLLUSION, 1_000L),
-                        tuple(StakingChain.account("d"), Reason.COLLUSION, 1_000L));
+                        tuple(MemberChain.account("a"), Reason.COLLUSION, 950L),
+                        tuple(MemberChain.account("b"), Reason.COLLUSION, 1_000L),
+                        tuple(MemberChain.account("c"), Reason.COLLUSION, 1_000L),
+                        tuple(MemberChain.account("d"), Reason.COLLUSION, 1_000L));
         assertThat(chain.events(EvidenceRules.VALIDATOR_SLASHED))
                 .extracting(event ->
                         event.fields().get("name") + " " + event.fields().get("reason"))
@@ -175,41 +175,41 @@ class PenaltyTest {
             assertThat(chain.stake(name)).isZero();
             assertThat(chain.status(name)).isEqualTo(ValidatorStatus.TOMBSTONED);
         }
-        assertThat(chain.fail("whoever", new SubmitEvidence(chain.collusion(ONE, 10, "a", "b", "c", "d"))))
+        assertThat(chain.fail("a", new SubmitEvidence(chain.collusion(ONE, 10, "a", "b", "c", "d"))))
                 .isEqualTo("ALREADY_PUNISHED");
-        assertThat(chain.fail("whoever", new SubmitEvidence(chain.equivocation("b", ONE, 7))))
+        assertThat(chain.fail("a", new SubmitEvidence(chain.equivocation("b", ONE, 7))))
                 .as("the whole stake is already lost")
                 .isEqualTo("ALREADY_PUNISHED");
     }
 
     @Test
     void aSecondProofOfCollusionPunishesOnlyNewColluders() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
         chain.accuse(chain.collusion(ONE, 9, "a", "b", "c", "d"));
 
         chain.accuse(chain.collusion(ONE, 9, "b", "c", "d", "e"));
 
-        assertThat(chain.queries().slashes(0, 10))
+        assertThat(chain.staking().slashes(0, 10))
                 .extracting(Slash::account)
                 .containsExactly(
-                        StakingChain.account("e"),
-                        StakingChain.account("d"),
-                        StakingChain.account("c"),
-                        StakingChain.account("b"),
-                        StakingChain.account("a"));
+                        MemberChain.account("e"),
+                        MemberChain.account("d"),
+                        MemberChain.account("c"),
+                        MemberChain.account("b"),
+                        MemberChain.account("a"));
         assertThat(chain.stake("f")).isEqualTo(1_000);
     }
 
     /** Independent faults of several operators are accidents, however much power these operators have together. */
     @Test
     void independentEquivocationsInOneEpochAreNotCollusion() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000);
 
         chain.accuse(chain.equivocation("a", ONE, 7));
         chain.accuse(chain.equivocation("b", ONE, 9));
         chain.accuse(chain.equivocation("c", ONE, 9));
 
-        assertThat(chain.queries().slashes(0, 10)).extracting(Slash::reason).containsOnly(Reason.EQUIVOCATION);
+        assertThat(chain.staking().slashes(0, 10)).extracting(Slash::reason).containsOnly(Reason.EQUIVOCATION);
         assertThat(chain.stake("a")).isEqualTo(950);
         assertThat(chain.stake("b")).isEqualTo(950);
         assertThat(chain.stake("c")).isEqualTo(950);
@@ -217,7 +217,7 @@ class PenaltyTest {
 
     @Test
     void certificatesWithoutAQuorumOrWithAForgedSignatureProveNoCollusion() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         Evidence.ConflictingCertificates good =
                 (Evidence.ConflictingCertificates) chain.collusion(ONE, 9, "a", "b", "c");
         Evidence forged = new Evidence.ConflictingCertificates(
@@ -227,15 +227,15 @@ class PenaltyTest {
                         good.second().signers(),
                         good.first().signatures()));
 
-        assertThat(chain.fail("whoever", new SubmitEvidence(chain.collusion(ONE, 9, "a", "b"))))
+        assertThat(chain.fail("a", new SubmitEvidence(chain.collusion(ONE, 9, "a", "b"))))
                 .isEqualTo("INVALID_EVIDENCE");
-        assertThat(chain.fail("whoever", new SubmitEvidence(forged))).isEqualTo("INVALID_EVIDENCE");
+        assertThat(chain.fail("a", new SubmitEvidence(forged))).isEqualTo("INVALID_EVIDENCE");
         assertThat(chain.stake("a")).isEqualTo(1_000);
     }
 
     @Test
     void inactivityCostsReputationButNoStake() {
-        StakingChain chain = StakingChain.of(1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000);
 
         chain.blocksBy("a", 20);
         chain.endEpoch();
@@ -250,7 +250,7 @@ class PenaltyTest {
 
     @Test
     void aBadSignatureProvesNothing() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         Evidence.ConflictingVotes good = (Evidence.ConflictingVotes) chain.equivocation("d", ONE, 7);
         byte[] signature = good.second().signature().toBytes();
         signature[3] ^= 1;
@@ -263,7 +263,7 @@ class PenaltyTest {
 
     @Test
     void aHeaderWithinTheLimitsProvesNothing() {
-        StakingChain chain = StakingChain.of(1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000);
 
         assertThat(chain.fail("a", new SubmitEvidence(chain.invalidProposal("b", ONE, 7, 0))))
                 .isEqualTo("INVALID_EVIDENCE");
@@ -271,8 +271,7 @@ class PenaltyTest {
 
     @Test
     void genesisSetsTheFigures() {
-        StakingChain chain =
-                StakingChain.of(new Staking(2_500, 333, true, true, List.of()), 1_000, 1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(new Staking(2_500, 333, true, true), 1_000, 1_000, 1_000, 1_000, 1_000);
 
         chain.accuse(chain.equivocation("d", ONE, 7));
         chain.accuse(chain.invalidProposal("e", ONE, 7));
@@ -285,11 +284,11 @@ class PenaltyTest {
 
     @Test
     void evidenceOfAFutureEpochIsRefused() {
-        StakingChain chain = StakingChain.of(10, 10, 10, 10);
+        MemberChain chain = MemberChain.of(10, 10, 10, 10);
         Evidence.ConflictingVotes now = (Evidence.ConflictingVotes) chain.equivocation("d", ONE, 7);
         chain.endEpoch();
         Evidence later = chain.equivocation("d", new Epoch(2), 7);
-        StakingChain behind = StakingChain.of(10, 10, 10, 10);
+        MemberChain behind = MemberChain.of(10, 10, 10, 10);
 
         assertThat(behind.fail("a", new SubmitEvidence(later))).isEqualTo("FUTURE_EVIDENCE");
         assertThat(behind.ledger().checkEvidence(behind.state(), behind.time(), later))
@@ -300,7 +299,7 @@ class PenaltyTest {
 
     @Test
     void evidenceIsValidUntilADayAndTwoEpochsHavePassed() {
-        StakingChain chain = StakingChain.of(10, 10, 10, 10, 10, 10, 10);
+        MemberChain chain = MemberChain.of(10, 10, 10, 10, 10, 10, 10);
         chain.endEpoch();
         chain.endEpoch();
         chain.endEpoch();
@@ -328,7 +327,7 @@ class PenaltyTest {
 
     @Test
     void entriesOlderThanTheEvidenceWindowAreRemoved() {
-        StakingChain chain = StakingChain.of(10, 10, 10, 10);
+        MemberChain chain = MemberChain.of(10, 10, 10, 10);
         chain.accuse(chain.equivocation("d", ONE, 7));
         for (int i = 0; i < 20; i++) {
             chain.endEpoch();
@@ -348,7 +347,7 @@ class PenaltyTest {
 
     @Test
     void stakeStaysSlashableAfterTheValidatorLeft() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         chain.succeed("d", new Leave());
         chain.endEpoch();
         chain.endEpoch();
@@ -356,22 +355,22 @@ class PenaltyTest {
         chain.accuse(chain.equivocation("d", ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(950);
-        assertThat(chain.fail("d", StakingChain.join("d"))).isEqualTo("TOMBSTONED");
+        assertThat(chain.fail("d", MemberChain.join("d"))).isEqualTo("TOMBSTONED");
     }
 
     // ---- consequences
 
     @Test
     void aSlashingIsRecordedAndReported() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         Evidence evidence = chain.equivocation("d", ONE, 7);
 
-        Result result = chain.succeed("whoever", new SubmitEvidence(evidence));
+        Slashed result = chain.accuse(evidence);
 
-        Slash slash = chain.queries().slashes(0, 1).get(0);
+        Slash slash = chain.staking().slashes(0, 1).get(0);
         assertThat(result).isEqualTo(new Slashed(List.of(slash)));
-        assertThat(slash.account()).isEqualTo(StakingChain.account("d"));
-        assertThat(slash.key()).isEqualTo(StakingChain.votes("d").publicKey());
+        assertThat(slash.account()).isEqualTo(MemberChain.account("d"));
+        assertThat(slash.key()).isEqualTo(MemberChain.votes("d").publicKey());
         assertThat(slash.reason()).isEqualTo(Reason.EQUIVOCATION);
         assertThat(slash.round()).isEqualTo(evidence.round());
         assertThat(slash.penalty().units()).isEqualTo(50);
@@ -393,7 +392,7 @@ class PenaltyTest {
 
     @Test
     void allJailingsTakeEffectAtOnceWhateverTheirPower() {
-        StakingChain chain = StakingChain.of(10, 10, 10, 10);
+        MemberChain chain = MemberChain.of(10, 10, 10, 10);
         chain.accuse(chain.equivocation("b", ONE, 7));
         chain.accuse(chain.invalidProposal("c", ONE, 8));
         chain.accuse(chain.equivocation("d", ONE, 9));
@@ -405,7 +404,7 @@ class PenaltyTest {
 
     @Test
     void oneValidatorStaysIfAllAreJailed() {
-        StakingChain chain = StakingChain.of(1_000, 1_000);
+        MemberChain chain = MemberChain.of(1_000, 1_000);
         chain.accuse(chain.equivocation("a", ONE, 7));
         chain.accuse(chain.invalidProposal("b", ONE, 7));
 
@@ -421,7 +420,7 @@ class PenaltyTest {
 
     @Test
     void aSetWithoutStakeKeepsOneValidatorWithPowerOne() {
-        StakingChain chain = StakingChain.of(10);
+        MemberChain chain = MemberChain.of(10);
         chain.accuse(chain.collusion(ONE, 7, "a"));
 
         chain.endEpoch();
@@ -432,10 +431,11 @@ class PenaltyTest {
 
     @Test
     void aJailingCancelsAPendingJoin() {
-        StakingChain chain = StakingChain.of(10, 10, 10, 10);
+        MemberChain chain = MemberChain.of(10, 10, 10, 10);
         chain.succeed("d", new Leave());
         chain.endEpoch();
-        chain.succeed("d", StakingChain.join("d"));
+        chain.approve(chain.propose(MemberChain.setStake("d", 10)), "a", "b");
+        chain.succeed("d", MemberChain.join("d"));
 
         chain.accuse(chain.invalidProposal("d", ONE, 3));
         chain.endEpoch();
@@ -446,33 +446,35 @@ class PenaltyTest {
 
     @Test
     void evidenceMustBeAloneInItsTransaction() {
-        StakingChain chain = StakingChain.of(10, 10);
+        MemberChain chain = MemberChain.of(10, 10);
 
-        assertThat(chain.fail("a", new Leave(), new SubmitEvidence(chain.equivocation("b", ONE, 7))))
+        assertThat(chain.fail("a", new Unjail(), new SubmitEvidence(chain.equivocation("b", ONE, 7))))
                 .isEqualTo("MALFORMED_OPERATION");
     }
 
     @Test
     void evidenceHasOneEncoding() {
-        StakingChain chain = StakingChain.of(10, 10);
+        MemberChain chain = MemberChain.of(10, 10);
         byte[] bytes = new SubmitEvidence(chain.equivocation("b", ONE, 7)).encode();
 
-        assertThat(Ledger.operation(bytes).encode()).isEqualTo(bytes);
+        assertThat(SubmitEvidence.decode(Operation.envelope(bytes).getCall()).encode())
+                .isEqualTo(bytes);
         assertThat(chain.ledger().accusation(chain.equivocation("b", ONE, 7))).isEqualTo(bytes);
     }
 
     @Test
     void aFaultByARotatedKeyIsPunished() {
-        StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
-        chain.succeed("d", StakingChain.rotation("d", StakingChain.votes("d"), StakingChain.votes("d again")));
+        MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
+        chain.succeed("d", MemberChain.rotation("d", MemberChain.votes("d"), MemberChain.votes("d again")));
         chain.endEpoch();
 
-        chain.accuse(chain.equivocation(StakingChain.votes("d"), ONE, 7));
+        chain.accuse(chain.equivocation(MemberChain.votes("d"), ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(950);
-        Join elsewhere = StakingChain.join("b", StakingChain.votes("d"));
+        Join elsewhere = MemberChain.join("b", MemberChain.votes("d"));
         chain.succeed("b", new Leave());
         chain.endEpoch();
+        chain.approve(chain.propose(MemberChain.setStake("b", 1_000)), "a", "c");
         assertThat(chain.fail("b", elsewhere)).isEqualTo("KEY_TAKEN");
     }
 }

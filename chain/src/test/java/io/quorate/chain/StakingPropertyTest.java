@@ -1,4 +1,4 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks invariants of stake, validator sets and the activation queue under random operations and faults. */
 class StakingPropertyTest {
-    private StakingChain chain = StakingChain.of(1);
+    private MemberChain chain = MemberChain.of(1);
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
@@ -41,9 +41,20 @@ class StakingPropertyTest {
         }
     }
 
+    /** Executed, restored and restarted nodes give the same verdict, work and roots for every block (ledger.md, Work). */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void nodesWithDifferentHistoriesAgree(long seed) {
+        RandomStaking staking = new RandomStaking(new Random(seed));
+        staking.chain().compareHistories(seed);
+        for (int step = 0; step < 60; step++) {
+            staking.step();
+        }
+    }
+
     private Map<PublicKey, ValidatorAccount> accounts() {
         Map<PublicKey, ValidatorAccount> all = new TreeMap<>();
-        chain.queries().validators(0, 100).forEach(account -> all.put(account.account(), account));
+        chain.staking().validators(0, 100).forEach(account -> all.put(account.account(), account));
         return all;
     }
 
@@ -60,10 +71,10 @@ class StakingPropertyTest {
                             .contains(
                                     new ActivationQueue.Entry(account.account(), ActivationQueue.Purpose.MEMBERSHIP)));
         }
-        assertThat(chain.queries().stakeTotals().stake().units()).as(what).isEqualTo(stake);
+        assertThat(chain.staking().stakeTotals().stake().units()).as(what).isEqualTo(stake);
         for (Validator validator : chain.set().validators()) {
             ValidatorAccount account =
-                    chain.queries().validatorOf(validator.key()).orElseThrow();
+                    chain.staking().validatorOf(validator.key()).orElseThrow();
             assertThat(account.keys().map(ValidatorAccount.Keys::current))
                     .as("%s: %s", what, account)
                     .contains(validator.key());
@@ -76,7 +87,7 @@ class StakingPropertyTest {
         TreeMap<PublicKey, Long> powers = new TreeMap<>();
         for (Validator validator : next.validators()) {
             ValidatorAccount account =
-                    chain.queries().validatorOf(validator.key()).orElseThrow();
+                    chain.staking().validatorOf(validator.key()).orElseThrow();
             powers.put(account.account(), validator.power().units());
             assertThat(account.status().isJailed() && next.size() > 1)
                     .as("%s: %s is in the set", what, account)
@@ -89,7 +100,7 @@ class StakingPropertyTest {
         List<PublicKey> order = new ArrayList<>();
         for (ValidatorIndex index : ending.indexes()) {
             ValidatorAccount account =
-                    chain.queries().validatorOf(ending.get(index).key()).orElseThrow();
+                    chain.staking().validatorOf(ending.get(index).key()).orElseThrow();
             ValidatorStatus was =
                     before.getOrDefault(account.account(), account).status();
             Long power = powers.remove(account.account());
@@ -111,12 +122,12 @@ class StakingPropertyTest {
         // The remaining validators have joined.
         powers.forEach((account, power) -> {
             assertThat(before.getOrDefault(
-                                    account, chain.queries().validator(account).orElseThrow())
+                                    account, chain.staking().validator(account).orElseThrow())
                             .status())
                     .as("%s: %s joined", what, account)
                     .isIn(ValidatorStatus.JOINING, ValidatorStatus.UNJAILING);
             assertThat(power)
-                    .isEqualTo(chain.queries()
+                    .isEqualTo(chain.staking()
                             .validator(account)
                             .orElseThrow()
                             .stake()
@@ -129,7 +140,7 @@ class StakingPropertyTest {
                 .isTrue();
         assertThat(next.validators().stream()
                         .limit(order.size())
-                        .map(validator -> chain.queries()
+                        .map(validator -> chain.staking()
                                 .validatorOf(validator.key())
                                 .orElseThrow()
                                 .account())

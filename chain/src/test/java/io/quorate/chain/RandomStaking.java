@@ -1,4 +1,4 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.SubmitEvidence;
@@ -8,24 +8,29 @@ import io.quorate.protocol.types.Epoch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /** A chain with random validator operations and accusations, most of which are refused. */
-final class RandomStaking {
+public final class RandomStaking {
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "u", "v", "w", "x", "y", "z");
 
     private final Random random;
-    private final StakingChain chain;
+    private final MemberChain chain;
 
     private int keys;
 
     RandomStaking(Random random) {
         this.random = random;
-        this.chain = StakingChain.of(
-                StakingChain.allotting(1 + random.nextInt(40), "u", "v", "w", "x"),
-                random.longs(1 + random.nextInt(5), 1, 60).toArray());
+        long stake = 1 + random.nextInt(40);
+        long[] founders = random.longs(1 + random.nextInt(5), 1, 60).toArray();
+        this.chain = MemberChain.of(founders).admitting(stake, "u", "v", "w", "x");
+        chain.admitting(
+                0,
+                Stream.concat(NAMES.subList(founders.length, 5).stream(), Stream.of("y", "z"))
+                        .toArray(String[]::new));
     }
 
-    StakingChain chain() {
+    MemberChain chain() {
         return chain;
     }
 
@@ -42,19 +47,21 @@ final class RandomStaking {
     void act() {
         String name = NAMES.get(random.nextInt(NAMES.size()));
         switch (random.nextInt(7)) {
-            case 0, 1 -> chain.apply(name, StakingChain.join(name));
+            case 0, 1 -> chain.apply(name, MemberChain.join(name));
             case 2 -> chain.apply(name, new Leave());
             case 3 -> chain.apply(name, new Unjail());
             case 4 ->
                 chain.apply(
                         name,
-                        StakingChain.rotation(
-                                name, StakingChain.votes(name), StakingChain.votes(name + " key " + keys++)));
+                        MemberChain.rotation(
+                                name, MemberChain.votes(name), MemberChain.votes(name + " key " + keys++)));
             case 5 -> {
-                GovernanceProto.Proposal proposal = chain.propose(StakingChain.setStake(name, 1 + random.nextInt(60)));
-                for (String signer : NAMES) {
-                    chain.apply(signer, chain.approval(signer, proposal));
-                }
+                GovernanceProto.Proposal proposal = chain.propose(MemberChain.setStake(name, 1 + random.nextInt(60)));
+                chain.block(
+                        false,
+                        NAMES.stream()
+                                .map(signer -> chain.transaction("a node", chain.approval(signer, proposal)))
+                                .toList());
             }
             default -> accuse();
         }
@@ -64,16 +71,16 @@ final class RandomStaking {
         if (random.nextInt(40) == 0) {
             String[] members = NAMES.stream()
                     .filter(name -> chain.set()
-                            .indexOf(StakingChain.votes(name).publicKey())
+                            .indexOf(MemberChain.votes(name).publicKey())
                             .isPresent())
                     .toArray(String[]::new);
-            chain.apply("whoever", new SubmitEvidence(chain.collusion(chain.epoch(), 1, members)));
+            chain.apply("a", new SubmitEvidence(chain.collusion(chain.epoch(), 1, members)));
         }
         Epoch epoch = new Epoch(1 + random.nextInt(Math.toIntExact(chain.epoch().number())));
         for (String name : NAMES) {
-            if (chain.set(epoch).indexOf(StakingChain.votes(name).publicKey()).isPresent() && random.nextInt(6) == 0) {
+            if (chain.set(epoch).indexOf(MemberChain.votes(name).publicKey()).isPresent() && random.nextInt(6) == 0) {
                 chain.apply(
-                        "whoever",
+                        "a",
                         new SubmitEvidence(
                                 random.nextInt(3) == 0
                                         ? chain.equivocation(name, epoch, 1 + random.nextInt(9))
@@ -83,7 +90,7 @@ final class RandomStaking {
     }
 
     /** The state root and the validator set after each step, and a hash of all results and events. */
-    static List<String> fingerprint(long seed, int steps) {
+    public static List<String> fingerprint(long seed, int steps) {
         RandomStaking staking = new RandomStaking(new Random(seed));
         List<String> lines = new ArrayList<>();
         for (int step = 0; step < steps; step++) {

@@ -1,24 +1,23 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.staking.Production;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.Space;
 import io.quorate.chain.window.TransactionWindow;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
@@ -27,21 +26,21 @@ import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** ledger.md, Transactions: a transaction executes at most once, and only up to its expiry. */
 class AtMostOnceTest {
-    private static final RegisterInstance OPERATION = new RegisterInstance("i");
-    private static final Duration MINUTE = LedgerTestChain.MINUTE;
+    private static final PublicKey SENDER = MemberChain.operator("a");
+    private static final Operation OPERATION = MemberChain.write("a/note");
+    private static final Duration MINUTE = MemberChain.MINUTE;
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final LedgerTestChain chain = LedgerTestChain.fresh();
+    private final MemberChain chain = MemberChain.of(10);
 
     @Test
     void aTransactionExecutesOnce() {
-        Transaction transaction = chain.transaction(ANNA, OPERATION);
+        Transaction transaction = chain.transaction(SENDER, OPERATION);
         chain.block(transaction);
 
         assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
@@ -50,7 +49,7 @@ class AtMostOnceTest {
 
     @Test
     void aFailedTransactionIsNotExecutedAgain() {
-        Transaction transaction = chain.transaction(ANNA, new KvOperation.DeleteValue("missing", Optional.empty()));
+        Transaction transaction = chain.transaction(SENDER, MemberChain.write("b/note"));
         chain.block(transaction);
 
         assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
@@ -58,7 +57,7 @@ class AtMostOnceTest {
 
     @Test
     void aBlockWithADuplicateTransactionIsInvalid() {
-        Transaction transaction = chain.transaction(ANNA, OPERATION);
+        Transaction transaction = chain.transaction(SENDER, OPERATION);
 
         assertThat(invalid(chain.time(), List.of(transaction, transaction)))
                 .isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
@@ -68,7 +67,7 @@ class AtMostOnceTest {
 
     @Test
     void aTransactionExecutesUpToItsExpiry() {
-        Transaction transaction = chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION);
+        Transaction transaction = chain.transaction(SENDER, chain.time().plus(HOUR), OPERATION);
         BlockTime expiry = transaction.expiry();
         BlockTime later = expiry.plus(Duration.ofMillis(1));
 
@@ -81,9 +80,9 @@ class AtMostOnceTest {
 
     @Test
     void anExpiryIsAtMostAnHourAhead() {
-        Transaction hour = chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION);
-        Transaction longer = chain.transaction(ANNA, hour.expiry().plus(Duration.ofMillis(1)), OPERATION);
-        Transaction never = chain.transaction(ANNA, new BlockTime(Long.MAX_VALUE), OPERATION);
+        Transaction hour = chain.transaction(SENDER, chain.time().plus(HOUR), OPERATION);
+        Transaction longer = chain.transaction(SENDER, hour.expiry().plus(Duration.ofMillis(1)), OPERATION);
+        Transaction never = chain.transaction(SENDER, new BlockTime(Long.MAX_VALUE), OPERATION);
 
         assertThat(chain.ledger().checkInclusion(chain.state(), chain.time(), hour))
                 .isEmpty();
@@ -94,11 +93,11 @@ class AtMostOnceTest {
 
     @Test
     void anIdStaysKnownUntilItsExpiryHoweverManyBlocksPass() {
-        Transaction transaction = chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION);
+        Transaction transaction = chain.transaction(SENDER, chain.time().plus(HOUR), OPERATION);
         chain.block(transaction);
         while (chain.time().plus(Duration.ofMinutes(5)).compareTo(transaction.expiry()) <= 0) {
             BlockTime next = chain.time().plus(Duration.ofMinutes(5));
-            chain.block(next, List.of(chain.transaction(ANNA, next, OPERATION)));
+            chain.block(next, List.of(chain.transaction(SENDER, next, OPERATION)));
             assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
         }
         assertThat(rejection(transaction.expiry(), transaction)).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
@@ -106,8 +105,8 @@ class AtMostOnceTest {
 
     @Test
     void expiredTransactionsAreRemovedFromTheState() {
-        PutValue put = new PutValue("k", Bytes.ofText("v"), Optional.empty());
-        chain.succeed(ANNA, put);
+
+        chain.succeed("a", OPERATION);
         expireAll();
         int atRest = provenEntries();
 
@@ -116,11 +115,11 @@ class AtMostOnceTest {
         for (int block = 0; block < 300; block++) {
             List<Transaction> transactions = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
-                transactions.add(chain.transaction(ANNA, chain.time().plus(MINUTE), put));
+                transactions.add(chain.transaction(SENDER, chain.time().plus(MINUTE), OPERATION));
             }
             chain.block(chain.time().plus(MINUTE), transactions);
             most = Math.max(most, provenEntries());
-            known = Math.max(known, chain.known());
+            known = Math.max(known, known());
         }
         assertThat(known).isLessThanOrEqualTo(2 * 5);
         int leaves = 70 + 2;
@@ -141,17 +140,17 @@ class AtMostOnceTest {
     @Test
     void aLongExpiryDelaysTheRemovalOfLaterTransactions() {
         BlockTime hour = chain.time().plus(HOUR);
-        chain.block(chain.transaction(ANNA, hour, OPERATION));
+        chain.block(chain.transaction(SENDER, hour, OPERATION));
         List<Transaction> later = new ArrayList<>();
         for (int block = 0; block < 50; block++) {
-            Transaction transaction = chain.transaction(ANNA, OPERATION);
+            Transaction transaction = chain.transaction(SENDER, OPERATION);
             chain.block(transaction);
             later.add(transaction);
         }
-        assertThat(chain.known()).isEqualTo(51);
+        assertThat(known()).isEqualTo(51);
 
         chain.block(hour.plus(Duration.ofMillis(1)), List.of());
-        assertThat(chain.known()).isZero();
+        assertThat(known()).isZero();
         later.forEach(transaction ->
                 assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.EXPIRED.name()));
     }
@@ -162,16 +161,16 @@ class AtMostOnceTest {
         for (int block = 0; block < 8; block++) {
             List<Transaction> transactions = new ArrayList<>();
             for (int i = 0; i < inBlock; i++) {
-                transactions.add(chain.transaction(ANNA, chain.time().plus(MINUTE), OPERATION));
+                transactions.add(chain.transaction(SENDER, chain.time().plus(MINUTE), OPERATION));
             }
             chain.block(chain.time().plus(Duration.ofSeconds(1)), transactions);
         }
         BlockTime later = chain.time().plus(HOUR);
         List<Integer> dropped = new ArrayList<>();
-        while (chain.known() > 0) {
-            int before = chain.known();
+        while (known() > 0) {
+            int before = known();
             chain.block(later, List.of());
-            dropped.add(before - chain.known());
+            dropped.add(before - known());
         }
 
         assertThat(dropped).as("leaves of 1,500 until 4,096 are reached").containsExactly(4500, 4500, 3000);
@@ -179,7 +178,7 @@ class AtMostOnceTest {
 
     @Test
     void anEmptyBlockChangesOnlyTheBlockCountOfItsProposer() {
-        chain.succeed(ANNA, OPERATION);
+        chain.succeed("a", OPERATION);
         chain.block(chain.time().plus(HOUR), List.of());
         MerkleState before = chain.copyOfState();
 
@@ -193,7 +192,7 @@ class AtMostOnceTest {
 
     @Test
     void aNodeWithAnUnreadableIndexAdmitsNothingButJudgesBlocksAsOthersDo() {
-        Transaction executed = chain.transaction(ANNA, OPERATION);
+        Transaction executed = chain.transaction(SENDER, OPERATION);
         chain.block(executed);
         ReadableState damaged = key -> {
             if (Space.KNOWN_TRANSACTION.isOf(key)) {
@@ -203,7 +202,7 @@ class AtMostOnceTest {
         };
 
         MerkleState state = MerkleState.of(damaged, chain.state().readTree(tree -> tree));
-        Transaction fresh = chain.transaction(ANNA, OPERATION);
+        Transaction fresh = chain.transaction(SENDER, OPERATION);
 
         assertThat(chain.ledger().checkInclusion(state, chain.time(), fresh).map(Rejection::message))
                 .hasValueSatisfying(message -> assertThat(message).contains("another node"));
@@ -219,8 +218,8 @@ class AtMostOnceTest {
     /** A pruning store drops it from the index. If it were not listed, a client would be told that it never executed. */
     @Test
     void anExpiredTransactionIsListedWhileALaterExpiryHoldsBackItsLeaf() {
-        Transaction brief = chain.transaction(ANNA, chain.time().plus(MINUTE), OPERATION);
-        chain.block(chain.transaction(ANNA, chain.time().plus(HOUR), OPERATION), brief);
+        Transaction brief = chain.transaction(SENDER, chain.time().plus(MINUTE), OPERATION);
+        chain.block(chain.transaction(SENDER, chain.time().plus(HOUR), OPERATION), brief);
         chain.block(chain.time().plus(MINUTE.multipliedBy(2)), List.of());
 
         assertThat(TransactionWindow.findListed(chain.state(), Set.of(brief.id())))
@@ -243,5 +242,18 @@ class AtMostOnceTest {
     private int provenEntries() {
         return (int)
                 chain.entries().keySet().stream().filter(StateKey::isProven).count();
+    }
+
+    /** Number of ids that the transaction index must have: those that a restored node derives. */
+    private int known() {
+        List<StateKey> derived = new ArrayList<>();
+        new DerivedEntries(
+                        chain.state(),
+                        changes -> derived.addAll(changes.entries().keySet()))
+                .add(chain.entries().entrySet().stream()
+                        .filter(entry -> Space.WINDOW.isOf(entry.getKey()))
+                        .map(entry -> new StateEntry(entry.getKey(), entry.getValue()))
+                        .toList());
+        return derived.size();
     }
 }

@@ -1,7 +1,8 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.staking.ActivationQueue;
 import io.quorate.chain.staking.StakingOperation.Join;
@@ -14,7 +15,6 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** validators.md, Change. */
@@ -24,10 +24,10 @@ class ChangeTest {
     // ---- join and leave
 
     @Test
-    void anAccountWithStakeFromGenesisJoinsTheNextSet() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(4, "x"), 10, 10);
+    void aMemberWithStakeJoinsTheNextSet() {
+        MemberChain chain = MemberChain.of(10, 10).admitting(4, "x");
 
-        chain.succeed("x", StakingChain.join("x"));
+        chain.succeed("x", MemberChain.join("x"));
 
         assertThat(chain.members()).isEqualTo("a:10 b:10");
         assertThat(chain.status("x")).isEqualTo(ValidatorStatus.JOINING);
@@ -39,7 +39,7 @@ class ChangeTest {
 
     @Test
     void aLeavingValidatorStaysInTheSetUntilTheEpochEnds() {
-        StakingChain chain = StakingChain.of(10, 10, 5);
+        MemberChain chain = MemberChain.of(10, 10, 5);
 
         chain.succeed("c", new Leave());
 
@@ -47,53 +47,56 @@ class ChangeTest {
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:10 b:10");
         assertThat(chain.status("c")).isEqualTo(ValidatorStatus.OUT);
-        chain.succeed("c", StakingChain.join("c"));
+        assertThat(chain.fail("c", MemberChain.join("c"))).isEqualTo("MEMBER_LEFT");
+        chain.approve(chain.propose(MemberChain.setStake("c", 5)), "a", "b");
+        chain.succeed("c", MemberChain.join("c"));
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:10 b:10 c:5");
     }
 
     @Test
     void aJoinMustBeSignedByTheConsensusKeyForTheAccount() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(4, "x", "y"), 10, 10);
-        Join ofX = StakingChain.join("x");
+        MemberChain chain = MemberChain.of(10, 10).admitting(4, "x", "y");
+        Join ofX = MemberChain.join("x");
 
-        assertThat(chain.fail("y", ofX)).isEqualTo("INVALID_PROOF");
+        assertThat(chain.fail("y", MemberChain.join("x", MemberChain.votes("y"))))
+                .isEqualTo("INVALID_PROOF");
         chain.succeed("x", ofX);
     }
 
     @Test
     void aConsensusKeyBelongsToOneValidatorForEver() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(4, "x", "y"), 10, 10);
+        MemberChain chain = MemberChain.of(10, 10).admitting(4, "x", "y");
 
-        assertThat(chain.fail("x", StakingChain.join("x", StakingChain.votes("a"))))
+        assertThat(chain.fail("x", MemberChain.join("x", MemberChain.votes("a"))))
                 .isEqualTo("KEY_TAKEN");
-        chain.succeed("x", StakingChain.join("x"));
+        chain.succeed("x", MemberChain.join("x"));
         chain.endEpoch();
         chain.succeed("x", new Leave());
         chain.endEpoch();
-        assertThat(chain.fail("y", StakingChain.join("y", StakingChain.votes("x"))))
+        assertThat(chain.fail("y", MemberChain.join("y", MemberChain.votes("x"))))
                 .isEqualTo("KEY_TAKEN");
     }
 
     @Test
     void aConsensusKeyMustBeCanonical() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(4, "x"), 10, 10);
-        Join good = StakingChain.join("x");
+        MemberChain chain = MemberChain.of(10, 10).admitting(4, "x");
+        Join good = MemberChain.join("x");
 
-        assertThat(chain.fail("x", new Join("x", PublicKey.of(new byte[32]), good.proof())))
+        assertThat(chain.fail("x", new Join(PublicKey.of(new byte[32]), good.proof())))
                 .isEqualTo("INVALID_KEY");
     }
 
     @Test
     void theLastValidatorStaysUntilAnotherJoins() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(4, "x"), 10);
+        MemberChain chain = MemberChain.of(10).admitting(4, "x");
         chain.succeed("a", new Leave());
 
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:10");
         assertThat(chain.events("validator.kept")).hasSize(1);
 
-        chain.succeed("x", StakingChain.join("x"));
+        chain.succeed("x", MemberChain.join("x"));
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:10 x:4");
         chain.endEpoch();
@@ -102,33 +105,34 @@ class ChangeTest {
 
     @Test
     void aJoinIsRefusedWhileTheQueueIsFull() {
-        String[] many = IntStream.rangeClosed(0, (int) ActivationQueue.CAPACITY)
-                .mapToObj(number -> "x" + number)
-                .toArray(String[]::new);
-        StakingChain chain = StakingChain.of(StakingChain.allotting(1, many), 10, 10);
-        for (int i = 0; i < ActivationQueue.CAPACITY; i++) {
-            chain.succeed(many[i], StakingChain.join(many[i]));
-        }
-        String last = many[(int) ActivationQueue.CAPACITY];
+        MemberChain chain = MemberChain.of(10, 10).admitting(1, "x");
+        // An entry that a jailing has removed keeps its place until the epoch ends.
+        chain.plant(state -> {
+            for (int i = 0; i < ActivationQueue.CAPACITY; i++) {
+                ActivationQueue.remove(
+                        state,
+                        ActivationQueue.enqueue(state, MemberChain.account("b"), ActivationQueue.Purpose.MEMBERSHIP));
+            }
+        });
 
-        assertThat(chain.fail(last, StakingChain.join(last))).isEqualTo("ACTIVATION_QUEUE_FULL");
+        assertThat(chain.fail("x", MemberChain.join("x"))).isEqualTo("ACTIVATION_QUEUE_FULL");
 
         chain.endEpoch();
-        chain.succeed(last, StakingChain.join(last));
+        chain.succeed("x", MemberChain.join("x"));
     }
 
     @Test
     void codesHaveAFixedOrder() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(4, "x"), 10, 10, 10, 10);
+        MemberChain chain = MemberChain.of(10, 10, 10, 10).admitting(4, "x").admitting(0, "nobody");
 
-        assertThat(chain.fail("nobody", StakingChain.join("nobody"))).isEqualTo("NOT_A_VALIDATOR");
+        assertThat(chain.fail("nobody", MemberChain.join("nobody"))).isEqualTo("NOT_A_VALIDATOR");
         assertThat(chain.fail("x", new Leave())).isEqualTo("NOT_A_VALIDATOR");
         assertThat(chain.fail("x", new Unjail())).isEqualTo("NOT_A_VALIDATOR");
-        assertThat(chain.fail("a", StakingChain.join("a"))).isEqualTo("ALREADY_A_VALIDATOR");
+        assertThat(chain.fail("a", MemberChain.join("a"))).isEqualTo("ALREADY_A_VALIDATOR");
         assertThat(chain.fail("a", new Unjail())).isEqualTo("NOT_JAILED");
         chain.succeed("a", new Leave());
         assertThat(chain.fail("a", new Leave())).isEqualTo("CHANGE_PENDING");
-        assertThat(chain.fail("a", StakingChain.join("a"))).isEqualTo("CHANGE_PENDING");
+        assertThat(chain.fail("a", MemberChain.join("a"))).isEqualTo("CHANGE_PENDING");
         chain.accuse(chain.invalidProposal("b", ONE, 3));
         assertThat(chain.fail("b", new Leave())).isEqualTo("JAILED");
         chain.accuse(chain.equivocation("b", ONE, 3));
@@ -139,9 +143,9 @@ class ChangeTest {
 
     @Test
     void atMostAThirdOfThePowerMovesInAnEpoch() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(5, "v", "w", "x", "y", "z"), 10, 10, 10);
+        MemberChain chain = MemberChain.of(10, 10, 10).admitting(5, "v", "w", "x", "y", "z");
         for (String name : List.of("v", "w", "x", "y", "z")) {
-            chain.succeed(name, StakingChain.join(name));
+            chain.succeed(name, MemberChain.join(name));
         }
 
         chain.endEpoch();
@@ -154,9 +158,9 @@ class ChangeTest {
 
     @Test
     void theFirstInTheQueueIsProcessedWhateverItsPower() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(1, "x"), 10, 100, 10);
+        MemberChain chain = MemberChain.of(10, 100, 10).admitting(1, "x");
         chain.succeed("b", new Leave());
-        chain.succeed("x", StakingChain.join("x"));
+        chain.succeed("x", MemberChain.join("x"));
 
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:10 c:10");
@@ -166,15 +170,15 @@ class ChangeTest {
 
     @Test
     void aSmallChangeDoesNotOvertakeALargeOne() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(1, "x", "y"), 30, 30, 30);
-        chain.succeed("x", StakingChain.join("x"));
+        MemberChain chain = MemberChain.of(30, 30, 30).admitting(1, "x", "y");
+        chain.succeed("x", MemberChain.join("x"));
         chain.succeed("a", new Leave());
-        chain.succeed("y", StakingChain.join("y"));
-        assertThat(chain.queries().pendingChanges())
+        chain.succeed("y", MemberChain.join("y"));
+        assertThat(chain.staking().pendingChanges())
                 .as("what the next three epochs then bring")
-                .containsEntry(StakingChain.account("x"), new Epoch(2))
-                .containsEntry(StakingChain.account("a"), new Epoch(3))
-                .containsEntry(StakingChain.account("y"), new Epoch(4));
+                .containsEntry(MemberChain.account("x"), new Epoch(2))
+                .containsEntry(MemberChain.account("a"), new Epoch(3))
+                .containsEntry(MemberChain.account("y"), new Epoch(4));
 
         chain.endEpoch();
         assertThat(chain.members()).as("1 + 30 is over a third of 90").isEqualTo("a:30 b:30 c:30 x:1");
@@ -182,14 +186,14 @@ class ChangeTest {
         assertThat(chain.members()).as("30 is within a third of 91, 31 is not").isEqualTo("b:30 c:30 x:1");
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("b:30 c:30 x:1 y:1");
-        assertThat(chain.queries().pendingChanges()).isEmpty();
+        assertThat(chain.staking().pendingChanges()).isEmpty();
     }
 
     @Test
     void aNetworkGrowsFromThreeValidatorsToSevenAndShrinksToFour() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(10, "w", "x", "y", "z"), 10, 10, 10);
+        MemberChain chain = MemberChain.of(10, 10, 10).admitting(10, "w", "x", "y", "z");
         for (String name : List.of("w", "x", "y", "z")) {
-            chain.succeed(name, StakingChain.join(name));
+            chain.succeed(name, MemberChain.join(name));
         }
         while (chain.set().size() < 7) {
             chain.endEpoch();
@@ -209,8 +213,8 @@ class ChangeTest {
 
     @Test
     void theApprovalOfAValidatorThatLeftDoesNotCount() {
-        StakingChain chain = StakingChain.of(10, 10, 10);
-        GovernanceProto.Proposal proposal = chain.propose(StakingChain.setStake("b", 7));
+        MemberChain chain = MemberChain.of(10, 10, 10);
+        GovernanceProto.Proposal proposal = chain.propose(MemberChain.setStake("b", 7));
         chain.approve(proposal, "c");
         chain.succeed("c", new Leave());
         chain.endEpoch();
@@ -224,8 +228,8 @@ class ChangeTest {
 
     @Test
     void aValidatorsPowerIsUpdatedWhenTheEpochEnds() {
-        StakingChain chain = StakingChain.of(30, 30, 30);
-        chain.approve(chain.propose(StakingChain.setStake("a", 50), StakingChain.setStake("b", 20)), "a", "b");
+        MemberChain chain = MemberChain.of(30, 30, 30);
+        chain.approve(chain.propose(MemberChain.setStake("a", 50), MemberChain.setStake("b", 20)), "a", "b");
 
         assertThat(chain.stake("a")).isEqualTo(50);
         assertThat(chain.members()).isEqualTo("a:30 b:30 c:30");
@@ -236,29 +240,43 @@ class ChangeTest {
     @Test
     void theTotalStakeIsLimited() {
         long half = VotingPower.LIMIT / 2;
-        StakingChain chain = StakingChain.of(half - 5);
+        MemberChain chain = MemberChain.of(half - 5);
 
-        assertThat(chain.approve(chain.propose(StakingChain.setStake("a", half + 6)), "a")
-                        .getStatus())
-                .isEqualTo(GovernanceProto.Status.FAILED);
-        chain.approve(chain.propose(StakingChain.setStake("a", half + 5)), "a");
+        GovernanceProto.Proposal excessive = chain.propose(MemberChain.setStake("a", half + 6));
+        chain.approve(excessive, "a");
+        assertThat(new Proposals(chain.state())
+                        .find(Proposals.id(excessive))
+                        .orElseThrow()
+                        .getFailure()
+                        .getCode())
+                .isEqualTo("STAKE_LIMIT");
+        chain.approve(chain.propose(MemberChain.setStake("a", half + 5)), "a");
         chain.endEpoch();
         assertThat(chain.set().total().units()).isEqualTo(half + 5);
+    }
+
+    @Test
+    void aValidatorWithoutStakeLeftCannotReturn() {
+        MemberChain chain = MemberChain.of(10, 10, 10, 1);
+        chain.accuse(chain.invalidProposal("d", ONE, 3));
+        chain.endEpoch();
+
+        assertThat(chain.fail("d", new Unjail())).isEqualTo("NO_STAKE");
     }
 
     // ---- keys
 
     @Test
     void aRotatedKeyTakesEffectWithTheNextSet() {
-        StakingChain chain = StakingChain.of(10, 10);
-        RotateKey rotation = StakingChain.rotation("a", StakingChain.votes("a"), StakingChain.votes("new a"));
+        MemberChain chain = MemberChain.of(10, 10);
+        RotateKey rotation = MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("new a"));
 
         chain.succeed("a", rotation);
 
-        assertThat(chain.set().indexOf(StakingChain.votes("a").publicKey())).isPresent();
+        assertThat(chain.set().indexOf(MemberChain.votes("a").publicKey())).isPresent();
         chain.endEpoch();
-        assertThat(chain.set().indexOf(StakingChain.votes("a").publicKey())).isEmpty();
-        assertThat(chain.set().indexOf(StakingChain.votes("new a").publicKey()))
+        assertThat(chain.set().indexOf(MemberChain.votes("a").publicKey())).isEmpty();
+        assertThat(chain.set().indexOf(MemberChain.votes("new a").publicKey()))
                 .map(index -> index.number())
                 .contains(0);
         assertThat(chain.members()).isEqualTo("a:10 b:10");
@@ -266,19 +284,19 @@ class ChangeTest {
 
     @Test
     void aRotationMustBeSignedByTheOldAndTheNewKey() {
-        StakingChain chain = StakingChain.of(10, 10);
-        RotateKey good = StakingChain.rotation("a", StakingChain.votes("a"), StakingChain.votes("n"));
-        RotateKey byOthers = StakingChain.rotation("a", StakingChain.votes("b"), StakingChain.votes("n"));
+        MemberChain chain = MemberChain.of(10, 10);
+        RotateKey good = MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("n"));
+        RotateKey byOthers = MemberChain.rotation("a", MemberChain.votes("b"), MemberChain.votes("n"));
 
         assertThat(chain.fail("a", new RotateKey(good.newKey(), byOthers.byOld(), good.byNew())))
                 .isEqualTo("INVALID_PROOF");
         assertThat(chain.fail("a", new RotateKey(good.newKey(), good.byOld(), good.byOld())))
                 .isEqualTo("INVALID_PROOF");
         assertThat(chain.fail("b", good)).as("of another account").isEqualTo("INVALID_PROOF");
-        assertThat(chain.fail("a", StakingChain.rotation("a", StakingChain.votes("a"), StakingChain.votes("b"))))
+        assertThat(chain.fail("a", MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("b"))))
                 .isEqualTo("KEY_TAKEN");
         chain.succeed("a", good);
-        assertThat(chain.fail("a", StakingChain.rotation("a", StakingChain.votes("a"), StakingChain.votes("m"))))
+        assertThat(chain.fail("a", MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("m"))))
                 .isEqualTo("CHANGE_PENDING");
     }
 
@@ -286,7 +304,7 @@ class ChangeTest {
 
     @Test
     void weightsDependOnProposedBlocksAndAge() {
-        StakingChain chain = StakingChain.of(100, 100);
+        MemberChain chain = MemberChain.of(100, 100);
         for (int epoch = 0; epoch < 3; epoch++) {
             chain.blocksBy("a", 10);
             chain.blocksBy("b", 2);
@@ -301,7 +319,7 @@ class ChangeTest {
 
     @Test
     void weightsAreConstantWithBothFactorsOff() {
-        StakingChain chain = StakingChain.of(new Staking(500, 100, false, false, List.of()), 100, 100);
+        MemberChain chain = MemberChain.of(new Staking(500, 100, false, false), 100, 100);
         chain.blocksBy("a", 20);
 
         chain.endEpoch();

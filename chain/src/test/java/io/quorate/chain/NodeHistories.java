@@ -1,8 +1,7 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.Chain;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -21,7 +20,7 @@ import java.util.TreeMap;
  * Nodes that reach the same states in different ways. One executes every block. At random heights, another is restored
  * from a snapshot, a third restarts from its checkpoint, and a fourth does both.
  */
-final class NodeHistories {
+public final class NodeHistories {
     private final Chain ledger;
     private final long seed;
     private final Random random;
@@ -30,7 +29,7 @@ final class NodeHistories {
     private final Store restarted;
     private final Store both;
 
-    NodeHistories(Chain ledger, MemoryState state, long seed) {
+    public NodeHistories(Chain ledger, MemoryState state, long seed) {
         this.ledger = ledger;
         this.seed = seed;
         this.random = new Random(seed);
@@ -41,7 +40,7 @@ final class NodeHistories {
     }
 
     /** Executes a block on all nodes, which must agree on everything. They keep its changes if it is valid. */
-    Outcome execute(BlockContext context, List<Transaction> transactions) {
+    public Outcome execute(BlockContext context, List<Transaction> transactions) {
         for (Store node : List.of(restored, both)) {
             if (random.nextInt(8) == 0) {
                 node.startFrom(MemoryState.of(
@@ -63,12 +62,12 @@ final class NodeHistories {
     }
 
     /** What a restored leader proposes. */
-    Execution propose(BlockContext context, List<Transaction> pending) {
+    public Execution propose(BlockContext context, List<Transaction> pending) {
         return (Execution) ledger.propose(restored.state, context, pending);
     }
 
     /** All of an outcome except the changes, whose derived entries may differ. */
-    static List<Object> agreed(Outcome outcome) {
+    public static List<Object> agreed(Outcome outcome) {
         return outcome instanceof Execution valid
                 ? List.of(
                         valid.work(),

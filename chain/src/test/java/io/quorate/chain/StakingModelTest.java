@@ -1,7 +1,9 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.StakingModel.Member;
+import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.SubmitEvidence;
@@ -10,7 +12,6 @@ import io.quorate.chain.staking.StakingOperation.Leave;
 import io.quorate.chain.staking.StakingOperation.Unjail;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.StakingModel.Member;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -25,33 +26,24 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random validator operations and accusations have the same results and lead to the same sets in the ledger and in the
  * reference model.
  */
 class StakingModelTest {
-    private static final int SEQUENCES = 400;
+    /** The number of chains. The profile exhaustive runs thousands. */
+    private static final int SEQUENCES = Boolean.getBoolean("samples.large") ? 2_000 : 250;
+
     private static final int BLOCKS = 10;
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "u", "v", "w", "x");
     private static final List<String> OUTSIDE = List.of("u", "v", "w");
 
     private final Set<FailureCode> failures = EnumSet.noneOf(FailureCode.class);
 
-    /** Runs thousands of short chains. */
-    @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2, 3})
-    void theLedgerBehavesLikeTheModel(long batch) {
-        for (long seed = batch * SEQUENCES; seed < (batch + 1) * SEQUENCES; seed++) {
-            new Run(seed).run();
-        }
-    }
-
     @Test
-    void randomOperationsCoverAllFailureCodes() {
-        for (long seed = 1_000_000; seed < 1_000_000 + SEQUENCES; seed++) {
+    void theLedgerBehavesLikeTheModelAndEveryFailureOccurs() {
+        for (long seed = 0; seed < SEQUENCES; seed++) {
             new Run(seed).run();
         }
         Set<FailureCode> expected = EnumSet.range(FailureCode.NOT_A_VALIDATOR, FailureCode.INVALID_EVIDENCE);
@@ -66,7 +58,7 @@ class StakingModelTest {
     private final class Run {
         private final long seed;
         private final Random random;
-        private final StakingChain chain;
+        private final MemberChain chain;
         private final StakingModel model;
         private final List<String> story = new ArrayList<>();
         private final Map<String, GovernanceProto.Proposal> proposals = new TreeMap<>();
@@ -78,15 +70,22 @@ class StakingModelTest {
             this.random = new Random(seed);
             long[] stakes = random.longs(1 + random.nextInt(4), 1, 12).toArray();
             // Large enough that some of several concurrent joins have to wait.
-            long allotted = 1L + random.nextInt(6);
-            chain = StakingChain.of(StakingChain.allotting(allotted, OUTSIDE.toArray(String[]::new)), stakes);
+            long admitted = 1L + random.nextInt(6);
+            chain = MemberChain.of(stakes).admitting(admitted, OUTSIDE.toArray(String[]::new));
+            chain.admitting(
+                    0,
+                    NAMES.stream()
+                            .skip(stakes.length)
+                            .filter(name -> !OUTSIDE.contains(name))
+                            .toArray(String[]::new));
+            NAMES.forEach(name -> sequences.put(name, chain.member(name).getSequence()));
             Map<String, Long> members = new LinkedHashMap<>();
             for (int i = 0; i < stakes.length; i++) {
                 members.put(NAMES.get(i), stakes[i]);
             }
             Map<String, Long> outside = new TreeMap<>();
-            OUTSIDE.forEach(name -> outside.put(name, allotted));
-            model = new StakingModel(members, outside);
+            OUTSIDE.forEach(name -> outside.put(name, admitted));
+            model = new StakingModel(NAMES, members, outside);
         }
 
         void run() {
@@ -125,7 +124,7 @@ class StakingModelTest {
                             .toList())
                     .as("seed %d: the set after %s", seed, story)
                     .isEqualTo(model.set().stream()
-                            .map(member -> StakingChain.votes(member.key()).publicKey() + " " + member.power())
+                            .map(member -> MemberChain.votes(member.key()).publicKey() + " " + member.power())
                             .toList());
             for (String name : model.accounts()) {
                 assertThat(chain.stake(name))
@@ -156,15 +155,23 @@ class StakingModelTest {
                     int id = random.nextInt(6);
                     String to = id < 4 ? NAMES.get(id) : name;
                     long amount = random.nextInt(12) == 0 ? 1L << 61 : 1 + 3L * id;
-                    String signer = NAMES.get(random.nextInt(5));
+                    String signer = random.nextInt(20) == 0 ? "stranger" : NAMES.get(random.nextInt(5));
                     GovernanceProto.Proposal proposal = proposals.computeIfAbsent(
-                            to + " " + amount, key -> chain.propose(StakingChain.setStake(to, amount)));
+                            to + " " + amount, key -> chain.propose(MemberChain.setStake(to, amount)));
                     long sequence = sequences.merge(signer, 1L, Long::sum);
+                    GovernanceProto.OwnerRequest request = OwnerRequests.of(
+                            MemberChain.ID,
+                            signer,
+                            sequence,
+                            chain.time().plus(Duration.ofDays(1)),
+                            List.of(GovernanceProto.OwnerAction.newBuilder()
+                                    .setApprove(proposal)
+                                    .build()));
                     add(
                             transactions,
-                            signer,
-                            "approves " + amount + " for " + to,
-                            chain.approval(signer, proposal, sequence));
+                            "a",
+                            "carries that " + signer + " approves " + amount + " for " + to,
+                            MemberChain.signed(request, signer + " owner"));
                     yield model.approveStake(signer, to, amount);
                 }
                 default -> accuse(transactions);
@@ -173,26 +180,26 @@ class StakingModelTest {
 
         private void add(List<Transaction> transactions, String sender, String what, Operation operation) {
             story.add(sender + " " + what);
-            transactions.add(chain.transaction(StakingChain.account(sender), operation));
+            transactions.add(chain.transaction(MemberChain.senderOf(sender, operation), operation));
         }
 
         private Optional<FailureCode> join(String name, List<Transaction> transactions) {
             String key = random.nextInt(4) == 0 ? any(NAMES) : name;
             String provenFor = random.nextInt(8) == 0 ? any(NAMES) : name;
-            Join join = StakingChain.join(provenFor, StakingChain.votes(key));
+            Join join = MemberChain.join(provenFor, MemberChain.votes(key));
             if (random.nextInt(12) == 0) {
-                add(transactions, name, "joins by no key", new Join(name, PublicKey.of(new byte[32]), join.proof()));
+                add(transactions, name, "joins by no key", new Join(PublicKey.of(new byte[32]), join.proof()));
                 return model.join(name, StakingModel.NO_KEY, provenFor);
             }
-            add(transactions, name, "joins by " + key, new Join(name, join.consensusKey(), join.proof()));
+            add(transactions, name, "joins by " + key, join);
             return model.join(name, key, provenFor);
         }
 
         private Optional<FailureCode> rotate(String name, List<Transaction> transactions) {
             String old = random.nextInt(8) == 0 ? name : model.key(name).orElse(name);
             String key = random.nextInt(4) == 0 ? any(NAMES) : name + keys++;
-            Signer by = StakingChain.votes(old);
-            add(transactions, name, "rotates to " + key, StakingChain.rotation(name, by, StakingChain.votes(key)));
+            Signer by = MemberChain.votes(old);
+            add(transactions, name, "rotates to " + key, MemberChain.rotation(name, by, MemberChain.votes(key)));
             return model.rotate(name, old, key);
         }
 
@@ -210,7 +217,7 @@ class StakingModelTest {
                 String[] keys = members.stream().map(Member::key).toArray(String[]::new);
                 add(
                         transactions,
-                        "whoever",
+                        "a",
                         "accuses " + members + " of epoch " + epoch + " of collusion",
                         new SubmitEvidence(chain.collusion(in, view, keys)));
                 return model.collude(members, epoch, now);
@@ -220,11 +227,11 @@ class StakingModelTest {
             boolean proves = equivocation || random.nextInt(4) > 0;
             add(
                     transactions,
-                    "whoever",
+                    "a",
                     "accuses " + member + " of epoch " + epoch,
                     new SubmitEvidence(
                             equivocation
-                                    ? chain.equivocation(StakingChain.votes(member.key()), in, view)
+                                    ? chain.equivocation(MemberChain.votes(member.key()), in, view)
                                     : proves
                                             ? chain.invalidProposal(member.key(), in, view)
                                             : chain.invalidProposal(member.key(), in, view, 0)));

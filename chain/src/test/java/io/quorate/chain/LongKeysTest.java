@@ -1,8 +1,9 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Sha256;
@@ -12,10 +13,10 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
@@ -34,7 +35,6 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LongKeysTest {
     private static final SignatureScheme HYBRID = scheme("ed25519+ml-dsa-65");
     private static final Signer ANNA = DevelopmentKeys.ALICE.operator(HYBRID).signer();
-    private static final Genesis GENESIS = LedgerTestChain.genesis(BlockTime.EPOCH);
+    private static final Genesis GENESIS = MemberChain.genesis(true, List.of(MemberChain.founder("a", 10)));
     private static final byte[] LEAVE = new StakingOperation.Leave().encode();
 
     private static SignatureScheme scheme(String name) {
@@ -119,18 +119,19 @@ class LongKeysTest {
     /** The ledger checks no signature here, as if the attacker could sign for each Ed25519 key. */
     @Test
     void noEd25519KeyActsForALongKey() {
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        MemberChain chain = MemberChain.of(10);
         PublicKey key = ANNA.publicKey();
-        Operation vote = new QuorumOperation.CastVote("anna", "topic", "yes", Optional.of(1));
-        chain.succeed(key, new QuorumOperation.RegisterInstance("anna"));
+        Operation write = MemberChain.write("a/note");
+        chain.plant(state -> new MemberRegistry(state, event -> {}).registerInstance("a/anna", key, List.of("")));
 
         for (byte[] forged : List.of(
                 Arrays.copyOf(key.toBytes(), 32),
                 Arrays.copyOfRange(key.address().toBytes(), 2, 34))) {
-            assertThat(chain.apply(PublicKey.of(forged), vote)).isInstanceOf(TransactionResult.Failed.class);
+            assertThat(chain.outcome(List.of(chain.transaction(PublicKey.of(forged), write))))
+                    .isInstanceOf(Outcome.Invalid.class);
         }
-        assertThatThrownBy(() -> chain.transaction(key.address(), vote)).hasMessageContaining("34 bytes");
-        chain.succeed(key, vote);
+        assertThatThrownBy(() -> chain.transaction(key.address(), write)).hasMessageContaining("34 bytes");
+        assertThat(chain.apply(key, write)).isInstanceOf(TransactionResult.Ok.class);
     }
 
     @ParameterizedTest
@@ -148,7 +149,7 @@ class LongKeysTest {
                 .sorted()
                 .map(subject -> new Certificate(subject, signers, signatures))
                 .toList();
-        byte[] operation = Ledger.chain(GENESIS, votes, SignatureSchemes.ed25519())
+        byte[] operation = new Chain(GENESIS, List.of(), votes, SignatureSchemes.ed25519(), ModuleErrors.IGNORE)
                 .accusation(new Evidence.ConflictingCertificates(both.get(0), both.get(1)));
 
         assertThat(signed(DevelopmentKeys.BOB.operator(votes).signer(), operation)

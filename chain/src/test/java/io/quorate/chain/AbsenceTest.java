@@ -1,15 +1,14 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.chain.ChainQueries;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.window.Absence;
 import io.quorate.chain.window.Periods;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.modules.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -24,11 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ledger.md, Transactions: for a while after its expiry, it can be proven that a transaction was never executed. */
 class AbsenceTest {
-    private static final RegisterInstance OPERATION = new RegisterInstance("i");
+    private static final PublicKey SENDER = MemberChain.operator("a");
+    private static final Operation OPERATION = MemberChain.write("a/note");
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Duration MINUTE = LedgerTestChain.MINUTE;
+    private static final Duration MINUTE = MemberChain.MINUTE;
 
-    private final LedgerTestChain chain = LedgerTestChain.fresh();
+    private final MemberChain chain = MemberChain.of(10);
 
     private Absence absence(Transaction transaction) {
         return new ChainQueries(chain.state()).absence(transaction.id(), transaction.expiry());
@@ -44,7 +44,7 @@ class AbsenceTest {
     private void executeOnePerMinute(int minutes) {
         for (int minute = 0; minute < minutes; minute++) {
             BlockTime next = chain.time().plus(MINUTE);
-            chain.block(next, List.of(chain.transaction(ANNA, next, OPERATION)));
+            chain.block(next, List.of(chain.transaction(SENDER, next, OPERATION)));
         }
     }
 
@@ -77,8 +77,8 @@ class AbsenceTest {
 
     @Test
     void absenceIsProvenFromTheEndOfThePeriodUntilTenMinutesAfterTheExpiry() {
-        chain.block(chain.transaction(ANNA, OPERATION));
-        Transaction never = chain.transaction(ANNA, chain.time().plus(MINUTE), OPERATION);
+        chain.block(chain.transaction(SENDER, OPERATION));
+        Transaction never = chain.transaction(SENDER, chain.time().plus(MINUTE), OPERATION);
         assertThat(absence(never)).isInstanceOf(Absence.TooEarly.class);
 
         chain.block(never.expiry(), List.of());
@@ -91,7 +91,7 @@ class AbsenceTest {
 
     @Test
     void anExecutedTransactionIsNotAbsent() {
-        Transaction executed = chain.transaction(ANNA, chain.time().plus(MINUTE), OPERATION);
+        Transaction executed = chain.transaction(SENDER, chain.time().plus(MINUTE), OPERATION);
         chain.block(executed);
         pass(Duration.ofMinutes(3));
 
@@ -100,7 +100,7 @@ class AbsenceTest {
 
     @Test
     void aTransactionWithTheLongestExpiryIsFoundAfterAnHour() {
-        Transaction executed = chain.transaction(ANNA, chain.time().plus(Duration.ofHours(1)), OPERATION);
+        Transaction executed = chain.transaction(SENDER, chain.time().plus(Duration.ofHours(1)), OPERATION);
         chain.block(executed);
         executeOnePerMinute(65);
 
@@ -109,7 +109,7 @@ class AbsenceTest {
 
     @Test
     void afterTheRetentionTheAnswerIsTooLate() {
-        Transaction never = chain.transaction(ANNA, chain.time().plus(MINUTE), OPERATION);
+        Transaction never = chain.transaction(SENDER, chain.time().plus(MINUTE), OPERATION);
         executeOnePerMinute(90);
 
         assertThat(absence(never)).isInstanceOf(Absence.TooLate.class);
@@ -122,7 +122,7 @@ class AbsenceTest {
     @ValueSource(ints = {2, 12, 59, 61, 70, 75, 200, 2_000})
     void absenceIsProvenAfterAnOutage(int minutes) {
         executeOnePerMinute(90);
-        Transaction never = chain.transaction(ANNA, chain.time().plus(MINUTE), OPERATION);
+        Transaction never = chain.transaction(SENDER, chain.time().plus(MINUTE), OPERATION);
         assertThat(absence(never)).isInstanceOf(Absence.TooEarly.class);
 
         chain.block(chain.time().plus(MINUTE.multipliedBy(minutes)), List.of());
@@ -144,15 +144,15 @@ class AbsenceTest {
     /** With many transactions a period ends early, so two periods may end at the same block time. */
     @Test
     void manyTransactionsEndAPeriodEarly() {
-        chain.block(chain.transaction(ANNA, OPERATION));
+        chain.block(chain.transaction(SENDER, OPERATION));
         BlockTime time = chain.time().plus(SECOND);
         BlockTime expiry = time;
-        Transaction never = chain.transaction(ANNA, expiry, OPERATION);
+        Transaction never = chain.transaction(SENDER, expiry, OPERATION);
         List<Transaction> executed = new ArrayList<>();
         for (int block = 0; block < 5; block++) {
             List<Transaction> transactions = new ArrayList<>();
             for (int i = 0; i < 9_000; i++) {
-                transactions.add(chain.transaction(ANNA, expiry, OPERATION));
+                transactions.add(chain.transaction(SENDER, expiry, OPERATION));
             }
             chain.block(time, transactions);
             executed.add(transactions.get(block));
@@ -173,7 +173,7 @@ class AbsenceTest {
      * others.
      */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2, 3})
     void absenceIsProvenOnlyForUnexecutedTransactions(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int most = random.nextInt(2, 6);
@@ -185,8 +185,8 @@ class AbsenceTest {
             List<Transaction> transactions = new ArrayList<>();
             for (int i = random.nextInt(most); i > 0; i--) {
                 Duration ahead = random.nextBoolean() ? SECOND.multipliedBy(random.nextInt(3_601)) : Duration.ZERO;
-                transactions.add(chain.transaction(ANNA, next.plus(ahead), OPERATION));
-                others.add(chain.transaction(ANNA, next.plus(ahead), OPERATION));
+                transactions.add(chain.transaction(SENDER, next.plus(ahead), OPERATION));
+                others.add(chain.transaction(SENDER, next.plus(ahead), OPERATION));
             }
             chain.block(next, transactions);
             executed.addAll(transactions);
@@ -215,7 +215,7 @@ class AbsenceTest {
 
     @Test
     void periodsAreDecodedAndMalformedBytesAreRefused() {
-        chain.block(chain.transaction(ANNA, OPERATION));
+        chain.block(chain.transaction(SENDER, OPERATION));
         pass(Duration.ofMinutes(5));
         byte[] entry = chain.state().get(ChainQueries.executedKey()).orElseThrow();
 

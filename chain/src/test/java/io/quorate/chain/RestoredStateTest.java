@@ -1,4 +1,4 @@
-package io.quorate.modules;
+package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,19 +17,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * network.md, Snapshots: a state from untrusted peers is checked against its root. {@link HistoryIndependenceTest}
+ * network.md, Snapshots: a state from untrusted peers is checked against its root. {@link NodeHistories}
  * executes blocks on it.
  */
-class RestoredStateTest {
+public class RestoredStateTest {
     private static final StateKey FIRST_PROVEN = StateKey.of(new byte[] {0x20});
 
     /** Copies what can be proven, entry by entry, and recreates the rest. */
-    static SortedMap<StateKey, byte[]> restored(SortedMap<StateKey, byte[]> source, Hash root) {
+    public static SortedMap<StateKey, byte[]> restored(SortedMap<StateKey, byte[]> source, Hash root) {
         TreeMap<StateKey, byte[]> state = new TreeMap<>();
         long missing = 1; // the root page
         for (StateEntry entry : provable(source)) {
@@ -69,8 +70,12 @@ class RestoredStateTest {
 
     @Test
     void everyChangedEntryIsRefused() {
-        LedgerTestChain chain = RandomChain.fresh();
-        RandomChain.steps(3, 20).forEach(step -> chain.block(step.time(), step.transactions()));
+        RandomStaking staking = new RandomStaking(new Random(3));
+        for (int step = 0; step < 20; step++) {
+            staking.step();
+        }
+        MemberChain chain = staking.chain();
+        chain.succeed("a", MemberChain.write("a/note"));
         TreeMap<StateKey, byte[]> state = new TreeMap<>();
         for (StateEntry entry : provable(chain.entries())) {
             byte[] value = entry.value();

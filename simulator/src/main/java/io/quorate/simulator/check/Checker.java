@@ -150,17 +150,13 @@ public final class Checker {
         chain.submitted(transaction);
     }
 
-    /** A node sent a vote of its own. */
+    /** A node sent a vote of its own. Checks the hypotheses H1 to H3, and that the vote is durable. */
     public void sent(int node, Subject subject, boolean durable) {
-        nodes.get(node)
-                .signed
-                .add(subject)
-                .filter(before -> !hasForgotten(node, subject.round()))
-                .ifPresent(contradicted -> {
-                    throw new Violation(
-                            Invariant.HONEST_SIGNING,
-                            "node " + node + " signed " + contradicted + " and then " + subject);
-                });
+        LatestVotes signed = nodes.get(node).signed;
+        if (!hasForgotten(node, subject.round())) {
+            Contradictions.check("node " + node, signed.of(subject.round()), subject);
+        }
+        signed.add(subject);
         if (!durable) {
             throw new Violation(
                     Invariant.PERSIST_BEFORE_SEND,

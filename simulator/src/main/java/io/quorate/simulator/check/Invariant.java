@@ -10,8 +10,23 @@ public enum Invariant {
     QUORUM("a certificate lacks a quorum", true),
     /** Each finalized transaction was submitted, is valid, and is executed once. */
     VALIDITY("an invalid block or transaction was finalized", true),
-    /** No honest validator signs two votes that contradict each other by the evidence table. */
-    HONEST_SIGNING("an honest validator contradicts itself", true),
+    /** An honest validator signs at most one notarize subject in a round. */
+    H1_ONE_NOTARIZE("H1: an honest validator signed two notarize votes in a round", true),
+    /** An honest validator signs at most one finalize subject in a round. */
+    H2_ONE_FINALIZE("H2: an honest validator signed two finalize votes in a round", true),
+    /** An honest validator never signs both a nullify and a finalize in a round. */
+    H3_NULLIFY_OR_FINALIZE("H3: an honest validator both nullified and finalized a round", true),
+    /** An honest validator notarizes only on a certified parent view, and only if all views since are nullified. */
+    H4_JUSTIFIED_PARENT("H4: an honest validator voted for a block whose parent is not justified", true),
+    /** An honest validator signs a finalize only for a notarized subject. */
+    H5_FINALIZE_NOTARIZED("H5: an honest validator finalized a block that is not notarized", true),
+    /** An honest validator notarizes no child of the epoch's last block. */
+    H6_NO_CHILD_OF_LAST_BLOCK("H6: an honest validator voted for a child of an epoch's last block", true),
+    /**
+     * An honest validator does not come close to breaking H1 to H3: it wants to sign nothing that its safety rules refuse,
+     * does not sign while it lacks a vote that others could report, and signs no notarize after a nullify.
+     */
+    HONEST_SIGNING("an honest validator disregards its earlier votes", true),
     /** A vote is sent only once it is durable. */
     PERSIST_BEFORE_SEND("a vote was sent before it was durable", true),
     /** A vote is sent only once the certificates and blocks that justify it are durable. */

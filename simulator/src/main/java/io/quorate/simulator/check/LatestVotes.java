@@ -3,10 +3,11 @@ package io.quorate.simulator.check;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** The votes that one validator signed in its latest rounds. */
@@ -28,23 +29,17 @@ final class LatestVotes {
                 .get(subject.kind()));
     }
 
-    /** Records a vote; returns an earlier vote that it contradicts, if there is one. */
-    Optional<Subject> add(Subject subject) {
-        Map<VoteKind, Subject> round =
-                rounds.computeIfAbsent(subject.round(), unknown -> new EnumMap<>(VoteKind.class));
-        Subject same = round.putIfAbsent(subject.kind(), subject);
-        if (same != null) {
-            return same.equals(subject) ? Optional.empty() : Optional.of(same);
-        }
+    /** The recorded votes of a round. */
+    Collection<Subject> of(Round round) {
+        return rounds.getOrDefault(round, Collections.emptyMap()).values();
+    }
+
+    /** Records a vote, unless one of its kind is recorded for its round. */
+    void add(Subject subject) {
+        rounds.computeIfAbsent(subject.round(), unknown -> new EnumMap<>(VoteKind.class))
+                .putIfAbsent(subject.kind(), subject);
         if (rounds.size() > MAX_ROUNDS) {
             rounds.pollFirstEntry();
         }
-        // consensus.md, Evidence: nullify and finalize of one round
-        return switch (subject.kind()) {
-            // consensus.md, Notarize: not in the evidence table, but never sent after a nullify
-            case NOTARIZE -> Optional.ofNullable(round.get(VoteKind.NULLIFY));
-            case NULLIFY -> Optional.ofNullable(round.get(VoteKind.FINALIZE));
-            case FINALIZE -> Optional.ofNullable(round.get(VoteKind.NULLIFY));
-        };
     }
 }

@@ -150,6 +150,7 @@ final class Connections implements Network {
                 || node.journal().isDurable(vote.subject())
                 || (old && votePrerequisites.isDecided(vote.subject().round()));
         world.checker().sent(validator, vote.subject(), durable);
+        node.justifications().check(vote.subject());
         if (nullifies) {
             world.checker().nullified(validator, vote.subject(), world.isFaultFree());
         }

@@ -98,6 +98,11 @@ final class ReplicaObserver implements Observer {
     @Override
     public void certified(Certificate certificate) {
         if (node.isHonest()) {
+            // The quorum is checked at once. Otherwise a vote that rests on the certificate would be reported, not its
+            // cause.
+            node.store()
+                    .epoch(certificate.round().epoch())
+                    .ifPresent(start -> world.checker().checkQuorum(node.validator(), certificate, start.set()));
             stepCertificates.add(certificate);
             if (stepCertificates.size() > MAX_CERTIFICATES_PER_STEP) {
                 throw new Violation(Invariant.RUNNING, "node " + node.number() + " is in an endless loop");
@@ -109,9 +114,7 @@ final class ReplicaObserver implements Observer {
     /** Reports the certificates of a completed step to the checker. */
     void reportCertificates() {
         for (Certificate certificate : stepCertificates) {
-            node.store()
-                    .epoch(certificate.round().epoch())
-                    .ifPresent(start -> world.checker().checkQuorum(node.validator(), certificate, start.set()));
+
             world.checker().certified(node.validator(), certificate);
             expectedEvidence.received(certificate);
         }

@@ -96,6 +96,7 @@ final class SignerLink implements VotingKeys {
     @Override
     public void request(SigningRequest request) {
         if (node.isHonest() && request instanceof SigningRequest.OfVote vote) {
+            node.justifications().check(vote.subject());
             world.checker()
                     .checkPrerequisites(
                             node.validator(),

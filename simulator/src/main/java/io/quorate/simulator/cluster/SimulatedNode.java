@@ -22,6 +22,7 @@ import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
@@ -36,6 +37,7 @@ import io.quorate.simulator.byzantine.Adversary;
 import io.quorate.simulator.byzantine.AdversaryContext;
 import io.quorate.simulator.byzantine.ByzantineBehavior;
 import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.JustificationCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.time.SeededRandom;
@@ -67,6 +69,7 @@ final class SimulatedNode {
     private final DeferredState deferredState;
     private final MemorySigningJournal journal;
     private final VotePrerequisites prerequisites;
+    private final JustificationCheck justifications;
     private final Clock clock;
     private final Optional<ByzantineBehavior> byzantineBehavior;
     private final ResendCheck resendCheck;
@@ -121,6 +124,12 @@ final class SimulatedNode {
         this.lostVotes = new LostVotes(world, this);
         this.signerLink = new SignerLink(world, this, this::votingKeys);
         this.prerequisites = new VotePrerequisites(journal, store);
+        this.justifications = new JustificationCheck(
+                validator,
+                world.keys().signatures(),
+                epoch -> world.checker().parameters(epoch).epochDuration(),
+                store::epoch,
+                this::header);
         this.connections = new Connections(world, this, prerequisites, resendCheck, lostVotes);
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
         this.inputs = new StepInputs(world, this);
@@ -311,6 +320,15 @@ final class SimulatedNode {
 
     VotePrerequisites prerequisites() {
         return prerequisites;
+    }
+
+    /** Checks its votes against the hypotheses H4 to H6. */
+    JustificationCheck justifications() {
+        return justifications;
+    }
+
+    private Optional<BlockHeader> header(BlockId block) {
+        return journal.block(block).or(() -> store.block(block)).map(Block::header);
     }
 
     /** The penalties on its chain. */

@@ -13,7 +13,7 @@ import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.Subject;
-import io.quorate.protocol.types.VoteKind;
+import io.quorate.simulator.check.Contradictions;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.Fault;
@@ -148,15 +148,8 @@ final class SimulatedSigner {
 
     private void check(PublicKey key, Subject subject) {
         Set<Subject> ofRound = handedOut.computeIfAbsent(new Slot(key, subject.round()), slot -> new TreeSet<>());
-        boolean afterNullify = ofRound.add(subject)
-                && subject.kind() == VoteKind.NOTARIZE
-                && ofRound.contains(Subject.nullify(subject.round()));
-        // consensus.md, Evidence: counted here, not by the code under test
-        long notarizes =
-                ofRound.stream().filter(one -> one.kind() == VoteKind.NOTARIZE).count();
-        if (afterNullify || notarizes > 1 || ofRound.size() - notarizes > 1) {
-            throw new Violation(Invariant.HONEST_SIGNING, "the signer of node " + validator + " signed " + ofRound);
-        }
+        Contradictions.check("the signer of node " + validator, ofRound, subject);
+        ofRound.add(subject);
         if (!journal(key).isDurable(subject)) {
             throw new Violation(
                     Invariant.PERSIST_BEFORE_SEND,

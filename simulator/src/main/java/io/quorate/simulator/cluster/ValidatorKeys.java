@@ -13,6 +13,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VotingPower;
+import io.quorate.simulator.check.SignatureLog;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +37,7 @@ final class ValidatorKeys {
     private final TreeMap<PublicKey, Integer> numbers = new TreeMap<>();
     private final List<MemberKeys> memberKeys = new ArrayList<>();
 
+    private final SignatureLog signatures = new SignatureLog();
     private final Scenario scenario;
     private final Genesis genesis;
 
@@ -55,8 +57,8 @@ final class ValidatorKeys {
         List<Genesis.Member> members = new ArrayList<>();
         for (int i = 0; i < scenario.nodes(); i++) {
             Keys keys = new Keys(
-                    named(votes.members().get(0), "validator " + i),
-                    named(successor, "validator " + i + " later"),
+                    signatures.recording(named(votes.members().get(0), "validator " + i)),
+                    signatures.recording(named(successor, "validator " + i + " later")),
                     named(accounts, "account " + i));
             validators.add(keys);
             numbers.put(keys.first().publicKey(), i);
@@ -95,6 +97,11 @@ final class ValidatorKeys {
 
     Genesis genesis() {
         return genesis;
+    }
+
+    /** The votes that the consensus keys have signed. */
+    SignatureLog signatures() {
+        return signatures;
     }
 
     Keys of(int validator) {

@@ -120,6 +120,31 @@ class CheckerTest {
         assertThat(found.invariant()).isEqualTo(invariant);
     }
 
+    // ---- contradictions
+
+    @Test
+    void eachContradictionIsReportedUnderItsHypothesis() {
+        checker.sent(0, notarizes(5, 1), true);
+        checker.sent(0, finalizes(5, 1), true);
+        checker.sent(0, nullifies(6), true);
+
+        assertBroken(Invariant.H1_ONE_NOTARIZE, () -> checker.sent(0, notarizes(5, 2), true));
+        assertBroken(Invariant.H2_ONE_FINALIZE, () -> checker.sent(0, finalizes(5, 2), true));
+        assertBroken(Invariant.H3_NULLIFY_OR_FINALIZE, () -> checker.sent(0, nullifies(5), true));
+        assertBroken(Invariant.H3_NULLIFY_OR_FINALIZE, () -> checker.sent(0, finalizes(6, 1), true));
+        assertBroken(Invariant.HONEST_SIGNING, () -> checker.sent(0, notarizes(6, 1), true));
+    }
+
+    @Test
+    void aNotarizeMayBeFollowedByANullifyAndRepeated() {
+        assertThatCode(() -> {
+                    checker.sent(0, notarizes(5, 1), true);
+                    checker.sent(0, nullifies(5), true);
+                    checker.sent(0, notarizes(5, 1), true);
+                })
+                .doesNotThrowAnyException();
+    }
+
     // ---- forgotten votes
 
     @Test
@@ -140,8 +165,8 @@ class CheckerTest {
                     checker.accused(1, 0, Round.of(1, 5), "nullify and finalize");
                 })
                 .doesNotThrowAnyException();
-        assertBroken(Invariant.HONEST_SIGNING, () -> checker.sent(0, finalizes(6, 1), true));
-        assertBroken(Invariant.HONEST_SIGNING, () -> checker.sent(1, finalizes(5, 1), true));
+        assertBroken(Invariant.H3_NULLIFY_OR_FINALIZE, () -> checker.sent(0, finalizes(6, 1), true));
+        assertBroken(Invariant.H3_NULLIFY_OR_FINALIZE, () -> checker.sent(1, finalizes(5, 1), true));
         assertBroken(Invariant.HONEST_ACCUSED, () -> checker.accused(1, 0, Round.of(1, 6), "nullify and finalize"));
         assertBroken(Invariant.HONEST_ACCUSED, () -> checker.accused(0, 1, Round.of(1, 5), "nullify and finalize"));
     }
@@ -207,7 +232,7 @@ class CheckerTest {
         assertBroken(Invariant.HONEST_ACCUSED, () -> checker.accused(0, 1, "a fault"));
         assertBroken(Invariant.PERSIST_BEFORE_SEND, () -> checker.sent(0, nullifies(3), false));
         checker.sent(1, finalizes(3, 1), true);
-        assertBroken(Invariant.HONEST_SIGNING, () -> checker.sent(1, nullifies(3), true));
+        assertBroken(Invariant.H3_NULLIFY_OR_FINALIZE, () -> checker.sent(1, nullifies(3), true));
         assertBroken(
                 Invariant.DURABLE_PREREQUISITES,
                 () -> checker.checkPrerequisites(1, nullifies(3), Optional.of("a certificate")));

@@ -1,14 +1,20 @@
 package io.quorate.simulator.planted;
 
+import io.quorate.protocol.consensus.Effects;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.implementation.bytecode.assign.Assigner;
 
@@ -99,6 +105,34 @@ final class PlantedAdvice {
         static boolean enter(@Advice.Argument(0) Runnable action) {
             action.run();
             return true;
+        }
+    }
+
+    static final class FinalizesAgain {
+        private FinalizesAgain() {}
+
+        @Advice.OnMethodExit
+        static void exit(
+                @Advice.This Effects effects,
+                @Advice.Argument(0) Subject subject,
+                @Advice.Argument(1) Consumer<Vote> signed) {
+            if (subject.kind() == VoteKind.FINALIZE && subject.parentView().number() > 0) {
+                effects.cast(Subject.finalize(subject.round(), View.ZERO, subject.block()), signed);
+            }
+        }
+    }
+
+    static final class FinalizesAtOnce {
+        private FinalizesAtOnce() {}
+
+        @Advice.OnMethodExit
+        static void exit(
+                @Advice.This Effects effects,
+                @Advice.Argument(0) Subject subject,
+                @Advice.Argument(1) Consumer<Vote> signed) {
+            if (subject.kind() == VoteKind.NOTARIZE) {
+                effects.cast(subject.as(VoteKind.FINALIZE), signed);
+            }
         }
     }
 

@@ -58,6 +58,13 @@ public enum PlantedBug {
             "a view that it nullified is finalized",
             leaveOut("protocol.consensus.Voter", "mayFinalize", "protocol.consensus.ViewState", "sent"),
             advise("protocol.safety.SafetyRules", "check", PlantedAdvice.Nothing.class)),
+    FINALIZES_TWICE(
+            "a block is finalized a second time, with another parent view",
+            advise("protocol.replica.ConsensusEffects", "cast", PlantedAdvice.FinalizesAgain.class),
+            advise("protocol.safety.SafetyRules", "check", PlantedAdvice.Nothing.class)),
+    FINALIZES_WITHOUT_NOTARIZATION(
+            "a block is finalized together with the vote to notarize it",
+            advise("protocol.replica.ConsensusEffects", "cast", PlantedAdvice.FinalizesAtOnce.class)),
     NULLIFY_CHECKED_ONLY_BY_SAFETY_RULES(
             "only the voting history is asked whether a view was nullified",
             leaveOut("protocol.consensus.Voter", "mayFinalize", "protocol.consensus.ViewState", "sent")),

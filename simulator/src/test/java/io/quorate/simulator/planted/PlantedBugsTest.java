@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,11 +52,11 @@ class PlantedBugsTest {
             entry(PlantedBug.VOTES_FORGOTTEN, new Catch(Invariant.RETRANSMISSION, 1)),
             entry(PlantedBug.CERTIFICATES_FORGOTTEN, new Catch(Invariant.DURABILITY, 20)),
             entry(PlantedBug.BLOCKS_FORGOTTEN, new Catch(Invariant.DURABILITY, 20)),
-            entry(PlantedBug.NOTARIZES_TWICE, new Catch(Invariant.HONEST_SIGNING, 4)),
+            entry(PlantedBug.NOTARIZES_TWICE, new Catch(Invariant.H1_ONE_NOTARIZE, 4)),
             entry(PlantedBug.NOTARIZES_AFTER_NULLIFY, new Catch(Invariant.HONEST_SIGNING, 0)),
-            entry(PlantedBug.FINALIZES_AFTER_NULLIFY, new Catch(Invariant.HONEST_SIGNING, 8)),
+            entry(PlantedBug.FINALIZES_AFTER_NULLIFY, new Catch(Invariant.H3_NULLIFY_OR_FINALIZE, 8)),
             entry(PlantedBug.NULLIFY_CHECKED_ONLY_BY_SAFETY_RULES, new Catch(Invariant.HONEST_SIGNING, 8)),
-            entry(PlantedBug.NULLIFICATIONS_FORGOTTEN, new Catch(Invariant.DURABLE_PREREQUISITES, 6)),
+            entry(PlantedBug.NULLIFICATIONS_FORGOTTEN, new Catch(Invariant.H4_JUSTIFIED_PARENT, 6)),
             entry(PlantedBug.CERTIFICATES_WITHOUT_POWER, new Catch(Invariant.QUORUM, 37)),
             entry(PlantedBug.CERTIFICATES_WITHOUT_SIGNATURES, new Catch(Invariant.HONEST_SIGNING, 14)),
             entry(PlantedBug.VOTES_WITHOUT_SIGNATURES, new Catch(Invariant.HONEST_ACCUSED, 0)),
@@ -67,8 +68,8 @@ class PlantedBugsTest {
             entry(PlantedBug.JOURNAL_CUT_TOO_EARLY, new Catch(Invariant.DURABLE_PREREQUISITES, 91)),
             entry(PlantedBug.EXECUTES_AGAIN, new Catch(Invariant.VALIDITY, 1)),
             entry(PlantedBug.BODY_UNCHECKED, new Catch(Invariant.HONEST_PROPOSAL, 12)),
-            entry(PlantedBug.PROPOSES_ON_THE_LAST_BLOCK, new Catch(Invariant.HONEST_PROPOSAL, 6)),
-            entry(PlantedBug.LAST_BLOCK_HAS_CHILDREN, new Catch(Invariant.VALIDITY, 8)),
+            entry(PlantedBug.PROPOSES_ON_THE_LAST_BLOCK, new Catch(Invariant.H6_NO_CHILD_OF_LAST_BLOCK, 6)),
+            entry(PlantedBug.LAST_BLOCK_HAS_CHILDREN, new Catch(Invariant.H6_NO_CHILD_OF_LAST_BLOCK, 8)),
             entry(PlantedBug.VIEWS_GO_BACK, new Catch(Invariant.MONOTONICITY, 0)),
             entry(PlantedBug.TIMERS_DO_NOT_GROW, new Catch(Invariant.LIVENESS, 98)),
             entry(PlantedBug.STALE_TIMERS, new Catch(Invariant.LIVENESS, 19)),
@@ -94,6 +95,8 @@ class PlantedBugsTest {
             PlantedBug.SIGNER_TRUSTS_ITS_NODE,
             PlantedBug.SIGNER_FORGETS,
             PlantedBug.SIGNER_ANSWERS_BEFORE_SYNC,
+            PlantedBug.FINALIZES_TWICE,
+            PlantedBug.FINALIZES_WITHOUT_NOTARIZATION,
             PlantedBug.PARENT_UNCHECKED,
             PlantedBug.OWNER_UNCHECKED,
             PlantedBug.JUDGED_BY_LATER_LIMITS,
@@ -154,21 +157,36 @@ class PlantedBugsTest {
                         20));
     }
 
-    /** A Byzantine validator whose headers and parent views name different blocks, on a network with slow finality. */
-    @Test
-    void anUncheckedParentIsCaught() {
-        assertCaught(
-                PlantedBug.PARENT_UNCHECKED,
-                Invariant.DURABLE_PREREQUISITES,
-                new Scenario(
-                        1,
-                        Collections.nCopies(4, 1L),
-                        List.of(new ByzantineValidator(1, List.of(BehaviorKind.STALE_PARENT))),
-                        Conditions.healthy(Delays.parse("1..40ms")),
-                        List.of(),
-                        new ChainSettings(100, 60, 100_000),
-                        new ClientLoad(false, 40),
-                        60));
+    /**
+     * The scenarios are made for these bugs, so that a few seeds are enough. No other invariant may report the bug first.
+     * See proof.md, How the code is checked.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "H1_ONE_NOTARIZE,           NOTARIZES_TWICE,                EQUIVOCATE_TO_ONE, 1..150ms, 100000",
+        "H2_ONE_FINALIZE,           FINALIZES_TWICE,                ,                  1..5ms,   100000",
+        "H3_NULLIFY_OR_FINALIZE,    FINALIZES_AFTER_NULLIFY,        ,                  1..300ms, 100000",
+        "H4_JUSTIFIED_PARENT,       NULLIFICATIONS_FORGOTTEN,       STALE_PARENT,      1..40ms,  100000",
+        "H4_JUSTIFIED_PARENT,       PARENT_UNCHECKED,               STALE_PARENT,      1..40ms,  100000",
+        "H5_FINALIZE_NOTARIZED,     FINALIZES_WITHOUT_NOTARIZATION, ,                  1..5ms,   100000",
+        "H6_NO_CHILD_OF_LAST_BLOCK, LAST_BLOCK_HAS_CHILDREN,        ,                  1..40ms,  1000"
+    })
+    void eachHypothesisOfTheProofCatchesItsBug(
+            Invariant hypothesis, PlantedBug bug, @Nullable BehaviorKind byzantine, String delays, long epochMillis) {
+        Scenario scenario = new Scenario(
+                1,
+                Collections.nCopies(4, 1L),
+                byzantine == null ? List.of() : List.of(new ByzantineValidator(1, List.of(byzantine))),
+                Conditions.healthy(Delays.parse(delays)),
+                List.of(),
+                new ChainSettings(100, 60, epochMillis),
+                new ClientLoad(false, 40),
+                60);
+        Predicate<Invariant> onlyThisOne = first -> {
+            assertThat(first).isEqualTo(hypothesis);
+            return true;
+        };
+        assertCaughtByOneOf(bug, onlyThisOne, LongStream.rangeClosed(1, 20).mapToObj(scenario::withSeed));
     }
 
     /** The Byzantine member is otherwise harmless, and so stays in the set. */

@@ -106,15 +106,10 @@ class ProofTest {
     /** Compiles a module, and returns what Coq prints. */
     private String compile(String module) throws IOException, InterruptedException {
         Path coqc = Programs.require("coqc", "apt-get install --no-install-recommends coq");
-        Programs.Ran ran = Programs.run(
-                directory,
-                "",
-                List.of(
-                        coqc.toString(),
-                        "-Q",
-                        directory.toString(),
-                        "Quorate",
-                        source(module).toString()));
+        // Coq writes a cache into its working directory.
+        List<String> command =
+                List.of("env", "-C", directory.toString(), coqc.toString(), "-Q", ".", "Quorate", module + ".v");
+        Programs.Ran ran = Programs.run(directory, "", command);
         assertThat(ran.status()).as("%s", ran).isZero();
         return ran.out();
     }

@@ -58,7 +58,7 @@ class PlantedBugsTest {
             entry(PlantedBug.NULLIFY_CHECKED_ONLY_BY_SAFETY_RULES, new Catch(Invariant.HONEST_SIGNING, 8)),
             entry(PlantedBug.NULLIFICATIONS_FORGOTTEN, new Catch(Invariant.H4_JUSTIFIED_PARENT, 6)),
             entry(PlantedBug.CERTIFICATES_WITHOUT_POWER, new Catch(Invariant.QUORUM, 37)),
-            entry(PlantedBug.CERTIFICATES_WITHOUT_SIGNATURES, new Catch(Invariant.HONEST_SIGNING, 14)),
+            entry(PlantedBug.CERTIFICATES_WITHOUT_SIGNATURES, new Catch(Invariant.H3_NULLIFY_OR_FINALIZE, 14)),
             entry(PlantedBug.VOTES_WITHOUT_SIGNATURES, new Catch(Invariant.HONEST_ACCUSED, 0)),
             entry(PlantedBug.CERTIFICATES_OF_OTHER_EPOCHS, new Catch(Invariant.HONEST_SIGNING, 3)),
             entry(PlantedBug.RESULTS_UNCHECKED, new Catch(Invariant.EQUAL_STATES, 3)),
@@ -138,8 +138,8 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "SIGNER_TRUSTS_ITS_NODE,HONEST_SIGNING",
-        "SIGNER_FORGETS,HONEST_SIGNING",
+        "SIGNER_TRUSTS_ITS_NODE,H1_ONE_NOTARIZE",
+        "SIGNER_FORGETS,H1_ONE_NOTARIZE",
         "SIGNER_ANSWERS_BEFORE_SYNC,PERSIST_BEFORE_SEND"
     })
     void aHostileNodeRevealsAFaultySigner(PlantedBug bug, Invariant by) {

@@ -45,10 +45,15 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>
-    <!-- For multicast DNS. It keeps whatever it hears, so it runs in a process of its own. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-dns</artifactId>
+    </dependency>
+    <!-- An independent implementation of multicast DNS, to test our packets against. -->
     <dependency>
       <groupId>org.jmdns</groupId>
       <artifactId>jmdns</artifactId>
+      <scope>test</scope>
     </dependency>
     <!-- Linux's sockets without Java's selector: a thirtieth of a validator's work. -->
     <dependency>

@@ -32,8 +32,7 @@ import java.util.function.Predicate;
 /** A network with a fixed key on a free loopback port. It records the events that its listener receives. */
 public final class TestPeer implements AutoCloseable {
     public static final ChainId CHAIN = new ChainId(Sha256.hash(new byte[] {1}));
-    /** Long, because the process for multicast DNS runs at a low priority, and gets little CPU time beside other tests. */
-    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(8);
+    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** An event that the listener received. */
     public sealed interface Event {

@@ -23,21 +23,18 @@ import java.net.MulticastSocket;
 import java.net.NetworkInterface;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.jmdns.impl.DNSIncoming;
 import javax.jmdns.impl.DNSOutgoing;
 import javax.jmdns.impl.DNSRecord;
 import javax.jmdns.impl.HostInfo;
 import javax.jmdns.impl.constants.DNSConstants;
 import javax.jmdns.impl.util.ByteWrangler;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The loopback carries multicast, too. Each run has chains of its own, as several may run on one machine. */
@@ -73,7 +70,6 @@ class MulticastDnsTest {
     }
 
     @Test
-    @Tag("full")
     void closedNodesOfMembersFindEachOther() throws IOException {
         Map<PublicKey, String> members =
                 Map.of(TestPeer.key(1).publicKey(), "acme", TestPeer.key(2).publicKey(), "bolt");
@@ -92,7 +88,6 @@ class MulticastDnsTest {
     }
 
     @Test
-    @Tag("full")
     void anUntrustedPeerOnTheNetworkNeitherFillsTheBookNorKeepsOthersOut() throws IOException {
         ChainId chain = chain(3);
         Random random = new Random(5);
@@ -117,18 +112,13 @@ class MulticastDnsTest {
     }
 
     @Test
-    @Tag("full")
-    void aFloodOfNamesEndsOnlyTheChildAndAnotherTakesItsPlace() throws IOException {
+    void nodesFindEachOtherAfterAFloodOfNames() throws IOException {
         ChainId chain = chain(4);
         try (TestPeer alice = start(1, chain);
                 MulticastSocket socket = loopbackSocket()) {
-            ProcessHandle first = awaitChild(alice, chain);
-            alice.awaitThat(() -> {
-                for (int i = 0; i < 10; i++) {
-                    send(socket, madeUpNames());
-                }
-                return !first.isAlive();
-            });
+            for (int i = 0; i < 300; i++) {
+                send(socket, madeUpNames());
+            }
 
             try (TestPeer bob = start(2, chain)) {
                 alice.awaitConnected(bob);
@@ -137,15 +127,49 @@ class MulticastDnsTest {
     }
 
     @Test
-    void theChildEndsWithItsNode() throws IOException {
-        ChainId chain = chain(5);
-        TestPeer alice = start(1, chain);
-        ProcessHandle child;
-        try (alice) {
-            child = awaitChild(alice, chain);
-        }
+    void anotherImplementationReadsTheAnnouncement() throws IOException {
+        DnsService service = DnsService.of(chain(5));
+        byte[] packet = service.announcement("alice", new InetSocketAddress("192.0.2.1", 30333), "abc");
 
-        alice.awaitThat(() -> !child.isAlive());
+        List<DNSRecord> answers = new DNSIncoming(new DatagramPacket(packet, packet.length, GROUP)).getAllAnswers();
+
+        assertThat(answers).hasSize(4);
+        assertThat(answers.get(0).getName()).isEqualTo(service.name());
+        assertThat(answers.get(0).getServiceInfo().getName()).isEqualTo("alice");
+        assertThat(answers.get(1).getServiceInfo().getPropertyString("r")).isEqualTo("abc");
+        assertThat(answers.get(2).getServiceInfo().getPort()).isEqualTo(30333);
+        assertThat(answers.get(2).toString()).contains("alice.local.");
+        assertThat(answers.get(3).getName()).isEqualTo("alice.local.");
+        assertThat(answers.get(3).getServiceInfo().getHostAddresses()).containsExactly("192.0.2.1");
+    }
+
+    @Test
+    void packetsOfAnotherChainAreUnrelated() {
+        DnsService own = DnsService.of(chain(5));
+        DnsService other = DnsService.of(chain(7));
+        byte[] query = own.query();
+        byte[] announcement = own.announcement("alice", new InetSocketAddress("192.0.2.1", 30333), "abc");
+
+        assertThat(own.read(query, query.length)).isEqualTo(new DnsService.Content.Query());
+        assertThat(own.read(announcement, announcement.length)).isEqualTo(new DnsService.Content.Announcement("abc"));
+        assertThat(other.read(query, query.length)).isEqualTo(new DnsService.Content.Unrelated());
+        assertThat(other.read(announcement, announcement.length)).isEqualTo(new DnsService.Content.Unrelated());
+    }
+
+    @Test
+    void damagedPacketsAreReadWithoutAnException() {
+        DnsService service = DnsService.of(chain(5));
+        byte[] announcement = service.announcement("alice", new InetSocketAddress("192.0.2.1", 30333), "abc");
+        Random random = new Random(7);
+        for (int i = 0; i < 5_000; i++) {
+            byte[] packet = i % 2 == 0 ? announcement.clone() : service.query();
+            for (int changes = random.nextInt(6); changes > 0; changes--) {
+                packet[random.nextInt(packet.length)] = (byte) random.nextInt();
+            }
+
+            assertThat(service.read(packet, packet.length - random.nextInt(packet.length) / 4))
+                    .isNotNull();
+        }
     }
 
     @Test
@@ -153,31 +177,7 @@ class MulticastDnsTest {
         InetAddress longest = InetAddress.getByName("fd12:3456:789a:bcde:f012:3456:789a:bcde");
         OwnRecord own = new OwnRecord(TestPeer.identity(1), new InetSocketAddress(longest, 65_535), List.of(), false);
 
-        assertThat(MulticastDnsMain.RECORD_KEY + "="
-                        + Base64.getEncoder()
-                                .encodeToString(PeersMessage.of(List.of(own.at(longest)))
-                                        .encode()))
-                .hasSizeLessThanOrEqualTo(255);
-    }
-
-    private static ProcessHandle awaitChild(TestPeer node, ChainId chain) {
-        node.awaitThat(() -> child(chain).isPresent());
-        return child(chain).orElseThrow();
-    }
-
-    /** Java cuts a long command line short, so this reads it from Linux. */
-    private static Optional<ProcessHandle> child(ChainId chain) {
-        return ProcessHandle.current()
-                .children()
-                .filter(child -> {
-                    try {
-                        return Files.readString(Path.of("/proc", String.valueOf(child.pid()), "cmdline"))
-                                .contains(MulticastDns.service(chain));
-                    } catch (IOException ended) {
-                        return false;
-                    }
-                })
-                .findAny();
+        assertThat("r=" + DnsService.text(own.at(longest))).hasSizeLessThanOrEqualTo(255);
     }
 
     private static MulticastSocket loopbackSocket() throws IOException {
@@ -191,11 +191,8 @@ class MulticastDnsTest {
     private static List<DNSRecord> announcement(ChainId chain, NodeKey key) {
         Identity invented = new Identity(key, chain, SignatureSchemes.ed25519(), Optional.empty());
         PeerRecord record = PeerRecord.sign(invented, 1, List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/9")));
-        byte[] text = ByteWrangler.textFromProperties(Map.of(
-                MulticastDnsMain.RECORD_KEY,
-                Base64.getEncoder()
-                        .encodeToString(PeersMessage.of(List.of(record)).encode())));
-        String service = MulticastDns.service(chain);
+        byte[] text = ByteWrangler.textFromProperties(Map.of("r", DnsService.text(record)));
+        String service = DnsService.of(chain).name();
         String name = key.peerId() + "." + service;
         HostInfo host = HostInfo.newHostInfo(InetAddress.getLoopbackAddress(), null, "untrusted");
         return List.of(

@@ -58,9 +58,7 @@ public final class Main {
         } catch (OperatorException e) {
             System.exit(failed(e, words, terminal));
         }
-        int status = run(args, terminal, Daemon::run);
-        stopHttpClients();
-        System.exit(status);
+        System.exit(run(args, terminal, Daemon::run));
     }
 
     private static boolean isNode(String[] args) {
@@ -94,19 +92,6 @@ public final class Main {
         String home = System.getenv("HOME");
         if ("?".equals(System.getProperty("user.home")) && home != null) {
             System.setProperty("user.home", home);
-        }
-    }
-
-    /**
-     * At its exit Java waits 0.3 s for threads in native code, and an HTTP client always has one. Java 17 cannot close
-     * such a client, but its thread ends when it is interrupted.
-     */
-    private static void stopHttpClients() {
-        Thread[] threads = new Thread[Thread.activeCount()];
-        for (Thread thread : Arrays.copyOf(threads, Thread.enumerate(threads))) {
-            if (thread.getName().endsWith("-SelectorManager")) {
-                thread.interrupt();
-            }
         }
     }
 

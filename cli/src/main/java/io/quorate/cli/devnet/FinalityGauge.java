@@ -1,22 +1,19 @@
 package io.quorate.cli.devnet;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Reads the mean finality latency since the last reading from a node's metrics. */
 final class FinalityGauge {
     private static final String METRIC = "finality_latency_seconds";
+    private static final int TIMEOUT_MILLIS = 2_000;
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(1))
-            .build();
     private final URI url;
     private double sum;
     private double count;
@@ -27,13 +24,15 @@ final class FinalityGauge {
     }
 
     /** The latency in milliseconds. Repeats the last value if nothing became final since. */
-    String read() throws InterruptedException, IOException {
-        String text = http.send(
-                        HttpRequest.newBuilder(url)
-                                .timeout(Duration.ofSeconds(2))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString())
-                .body();
+    String read() throws IOException {
+        // Java 17 cannot close an HttpClient, and its selector thread would delay the exit of the command.
+        URLConnection connection = url.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
+        String text;
+        try (InputStream body = connection.getInputStream()) {
+            text = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
         double newSum = total(text.lines(), METRIC + "_sum");
         double newCount = total(text.lines(), METRIC + "_count");
         if (newCount > count) {

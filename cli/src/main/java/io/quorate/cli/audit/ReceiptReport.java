@@ -20,12 +20,14 @@ import io.quorate.protocol.types.Genesis;
 
 /** Prints what {@code quorate verify} found out about a receipt. Of a refused one it prints no content. */
 record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
+    private static final String PROVEN = "proven: ";
+
     void print(Outcome outcome) {
         if (json) {
             terminal.print(CliJson.pretty(described(outcome)));
             return;
         }
-        show(outcome);
+        show(outcome, PROVEN);
         if (outcome instanceof Outcome.Proven proven
                 && ReceiptTrust.decision(proven).isPresent()) {
             terminal.print("note: whoever opened the decision chose its electors and rules; check them with --policy");
@@ -53,22 +55,24 @@ record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
     }
 
     private void print(Outcome outcome, ObjectNode members, String verdict) {
+        boolean approved = members.path("approved").booleanValue();
         if (json) {
             terminal.print(CliJson.pretty(members.setAll(described(outcome))));
         } else {
             terminal.show(verdict);
-            show(outcome);
+            // Below a negative verdict, a line that begins with "proven" would read as a success.
+            show(outcome, approved ? PROVEN : "the receipt is genuine, but does not meet the policy; it shows: ");
         }
     }
 
-    private void show(Outcome outcome) {
+    private void show(Outcome outcome, String introduction) {
         if (outcome instanceof Outcome.Unproven refused) {
             String hint = refused.check() == Check.CHAIN ? "; check that --chain names the network you trust" : "";
             terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason() + hint);
             return;
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
-        terminal.print("proven: " + Statement.of(proven, GenesisFormat.schemas(genesis)));
+        terminal.print(introduction + Statement.of(proven, GenesisFormat.schemas(genesis)));
         ReceiptTrust.decision(proven).ifPresent(decision -> DecisionText.print(DecisionJson.whole(decision), terminal));
         if (!genesis.scheme().equals(SignatureSchemes.ed25519().id())) {
             terminal.print("signed with " + String.join(" and ", proven.schemes()));

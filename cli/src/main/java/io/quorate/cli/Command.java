@@ -31,7 +31,6 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.CallCommand;
 import io.quorate.cli.transactions.KvCommand;
 import io.quorate.cli.transactions.QueryCommand;
-import io.quorate.cli.transactions.SendCommand;
 import io.quorate.cli.transactions.TxCommand;
 import io.quorate.cli.validators.ValidatorCommand;
 import java.util.EnumSet;
@@ -58,7 +57,6 @@ enum Command {
     KV(Group.MODULES),
     CALL(Group.MODULES),
     QUERY(Group.MODULES),
-    SEND(Group.MODULES),
     TX(Group.MODULES),
     GENESIS(Group.NETWORK),
     TESTNET(Group.NETWORK),
@@ -137,7 +135,6 @@ enum Command {
             case KV -> new KvCommand(terminal);
             case CALL -> new CallCommand(terminal);
             case QUERY -> new QueryCommand(terminal);
-            case SEND -> new SendCommand(terminal);
             case TX -> new TxCommand(terminal);
             case RECEIPT -> new ReceiptCommand(terminal);
             case VERIFY -> new VerifyCommand(terminal);

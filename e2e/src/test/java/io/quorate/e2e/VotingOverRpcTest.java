@@ -284,9 +284,9 @@ class VotingOverRpcTest {
         assertThat(fails("decision show nowhere")).contains("no decision \"nowhere\"");
         assertThat(fails("decision commit --instance a --decision nowhere --value x"))
                 .contains("no decision");
-        Programs.Ran ran = runScript("echo '{\"operation\":\"fly\"}' | quorate send - --rpc $NODE");
-        assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.err()).contains("fly").contains("castVote");
+        Programs.Ran ran = runScript("quorate call quorum '{\"fly\":{}}' --rpc $NODE");
+        assertThat(ran.status()).isNotZero();
+        assertThat(ran.err()).contains("fly").contains("vote");
     }
 
     @Test

@@ -12,13 +12,17 @@ import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.cli.transactions.OperationJson;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.modules.ballots.BallotRule;
+import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -125,23 +129,23 @@ final class OpenCommand extends ClientCommand<Changed> {
     @Override
     protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         // Option errors are reported before any node is called.
-
         Optional<Policy> policy = policyFile.read();
         policy.ifPresent(this::adopt);
         check();
-        var unused = rules(BlockTime.EPOCH);
+        var unused = ballot(BlockTime.EPOCH);
         Optional<SigningClient> local = signing.client(client, terminal);
         if (policy.isPresent()) {
             checkSigner(policy.get(), local, client);
         }
-        ObjectNode rules = rules(client.typed("chain.head", QuorateClient::time));
+        BallotRule ballot = ballot(client.typed("chain.head", QuorateClient::time));
         if (local.isPresent()) {
             CallerNamespace own = local.get().namespace();
-            Operation operation = OperationJson.read(rules.put("operation", "openDecision"), own);
-            SigningClient.Done done = local.get().perform(operation);
-            return local.get().answer(own.completeTopic(decision), done);
+            String topic = own.completeTopic(decision);
+            Operation operation =
+                    OperatorException.check("", () -> new QuorumOperation.OpenDecision(topic, rules(own, ballot)));
+            return local.get().answer(topic, local.get().perform(operation));
         }
-        return client.call("system.quorum.open", rules, Changed.class);
+        return client.call("system.quorum.open", parameters(ballot), Changed.class);
     }
 
     /** Sets the options that the policy stands for. */
@@ -218,7 +222,38 @@ final class OpenCommand extends ClientCommand<Changed> {
         });
     }
 
-    private ObjectNode rules(BlockTime now) {
+    private BallotRule ballot(BlockTime now) {
+        return OperatorException.check(
+                "",
+                () -> secret
+                        ? new BallotRule.Secret(
+                                new BlockTime(time("--commits-until", commitsUntil.orElseThrow(), now)),
+                                new BlockTime(time("--reveals-until", revealsUntil.orElseThrow(), now)))
+                        : new BallotRule.Open(until.map(when -> new BlockTime(time("--until", when, now)))));
+    }
+
+    /** The rules for a transaction that is signed here, and therefore needs the full names of the electors. */
+    private DecisionRules rules(CallerNamespace own, BallotRule ballot) {
+        if (!groups.isEmpty()) {
+            List<List<String>> electors = groups.stream()
+                    .map(group ->
+                            Stream.of(group.split(",", -1)).map(own::complete).toList())
+                    .toList();
+            Electorate grouped = new Electorate.Grouped(electors, minGroups.orElse(groups.size()), perGroup.orElse(1));
+            return new DecisionRules(grouped, QuorumKind.GROUPS, Weighting.EQUAL, ballot);
+        }
+        Electorate electorate = instances.isEmpty()
+                ? new Electorate.Open(total.orElse(DecisionRules.DEFAULT_TOTAL))
+                : new Electorate.Listed(instances.stream().map(own::complete).toList());
+        return new DecisionRules(
+                electorate,
+                QuorumKind.valueOf(quorum.orElse("majority").toUpperCase(Locale.ROOT)),
+                Weighting.valueOf(weighting.orElse(EQUAL).toUpperCase(Locale.ROOT)),
+                ballot);
+    }
+
+    /** The parameters of {@code system.quorum.open}, with which the node signs. */
+    private ObjectNode parameters(BallotRule ballot) {
         ObjectNode rules = Json.object().put("decision", decision);
         total.ifPresent(number -> rules.put("totalInstances", number));
         if (!instances.isEmpty()) {
@@ -236,11 +271,12 @@ final class OpenCommand extends ClientCommand<Changed> {
         }
         quorum.ifPresent(word -> rules.put("quorum", word));
         weighting.ifPresent(word -> rules.put("weighting", word));
-        until.ifPresent(when -> rules.put("deadlineMillis", time("--until", when, now)));
-        if (secret) {
+        if (ballot instanceof BallotRule.Secret phases) {
             rules.put("ballot", "secret")
-                    .put("commitDeadlineMillis", time("--commits-until", commitsUntil.orElseThrow(), now))
-                    .put("revealDeadlineMillis", time("--reveals-until", revealsUntil.orElseThrow(), now));
+                    .put("commitDeadlineMillis", phases.commits().millis())
+                    .put("revealDeadlineMillis", phases.reveals().millis());
+        } else {
+            ballot.end().ifPresent(deadline -> rules.put("deadlineMillis", deadline.millis()));
         }
         return rules;
     }

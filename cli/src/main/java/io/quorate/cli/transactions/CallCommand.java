@@ -1,6 +1,8 @@
 package io.quorate.cli.transactions;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.Message;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ModuleNames;
@@ -13,6 +15,8 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.OperatorException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,24 +25,28 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate call}: calls any module. */
 @Command(
         name = "call",
-        header = "Call a module, and wait until the call is final.",
-        description =
-                "%nSigned by the node's operator key, or locally with --key-file. No jar is needed. With --key-file,"
-                        + " also pass --chain: otherwise the node is trusted to describe the module's messages. Names in"
-                        + " the message are not completed: write MEMBER/NAME.%n",
+        header = "Call one or more modules in one transaction, and wait until it is final.",
+        description = {
+            "%nThe node signs with its operator key, unless you sign locally with --key-file. Several calls require"
+                    + " --key-file; they take effect together or not at all, and the result in JSON is then a list.",
+            "%nThe command needs no jar. With --key-file, also pass --chain: otherwise the node is trusted to describe"
+                    + " the module's messages. Names in a message are not completed, so write MEMBER/NAME.%n"
+        },
         sortOptions = false,
         footer = {
             "",
             "Examples:",
             "  quorate call quorum '{\"prune\": {\"decision\": \"acme/release-7\"}}'",
-            "  quorate call escrow '{\"settle\": \"acme/order-1\"}' --key-file me.json --chain genesis.json"
+            "  quorate call escrow '{\"settle\": \"acme/order-1\"}' --key-file me.json --chain genesis.json",
+            "  quorate call kv '{\"delete\": {\"key\": \"acme/a\"}}' kv '{\"delete\": {\"key\": \"acme/b\"}}' --key-file me.json"
         })
 public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
-    @Parameters(index = "0", paramLabel = "MODULE", description = "The module's name.")
-    private String module = "";
-
-    @Parameters(index = "1", paramLabel = "JSON", description = "Its call message, in Protobuf's JSON mapping.")
-    private String json = "";
+    @Parameters(
+            arity = "2..*",
+            paramLabel = "MODULE JSON",
+            hideParamSyntax = true,
+            description = "A module's name, and its call message in Protobuf's JSON mapping. May be repeated.")
+    private List<String> words = List.of();
 
     @Mixin
     private final SigningOptions signing = new SigningOptions();
@@ -49,29 +57,72 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
 
     @Override
     protected ModuleAnswers.Called execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        JsonNode message = OperatorException.check("", () -> Json.read(json.getBytes(StandardCharsets.UTF_8)));
+        List<ModuleCall> calls = calls();
         Optional<SigningClient> local = signing.client(client, terminal);
-        if (local.isEmpty()) {
-            return client.call(
-                    "module.call",
-                    Json.object().put("module", module).set("call", message),
-                    ModuleAnswers.Called.class);
+        if (local.isPresent()) {
+            return signLocally(local.get(), calls);
         }
-        ModuleSchemas schemas = local.get().schemas();
-        Message call = OperatorException.check(
-                "", () -> ProtoJson.parse(ModuleNames.require(schemas, module).call(), message));
-        SigningClient.Done done = local.get().perform(schemas, Operation.of(module, call));
-        byte[] result = RpcClient.required(done.result().results().stream().findFirst());
+        if (calls.size() > 1) {
+            throw OperatorException.usage("several calls require --key-file FILE: a node signs only one at a time");
+        }
+        ModuleCall only = calls.get(0);
+        return client.call(
+                "module.call",
+                Json.object().put("module", only.module()).set("call", only.message()),
+                ModuleAnswers.Called.class);
+    }
+
+    private record ModuleCall(String module, JsonNode message) {}
+
+    private List<ModuleCall> calls() {
+        if (words.size() % 2 != 0) {
+            throw OperatorException.usage("call: each module's name must be followed by one JSON message");
+        }
+        List<ModuleCall> calls = new ArrayList<>();
+        for (int i = 0; i < words.size(); i += 2) {
+            byte[] json = words.get(i + 1).getBytes(StandardCharsets.UTF_8);
+            calls.add(new ModuleCall(words.get(i), OperatorException.check(position(i / 2), () -> Json.read(json))));
+        }
+        return calls;
+    }
+
+    /** The start of an error message about one of the calls. It is empty if there is only one. */
+    private String position(int index) {
+        return isSingle() ? "" : "call " + (index + 1) + ": ";
+    }
+
+    private boolean isSingle() {
+        return words.size() == 2;
+    }
+
+    private ModuleAnswers.Called signLocally(SigningClient local, List<ModuleCall> calls) throws InterruptedException {
+        ModuleSchemas schemas = local.schemas();
+        List<Operation> operations = new ArrayList<>();
+        for (ModuleCall call : calls) {
+            Message message = OperatorException.check(
+                    position(operations.size()),
+                    () -> ProtoJson.parse(
+                            ModuleNames.require(schemas, call.module()).call(), call.message()));
+            operations.add(Operation.of(call.module(), message));
+        }
+        SigningClient.Done done = local.perform(schemas, operations.toArray(Operation[]::new));
+        ArrayNode results = JsonNodeFactory.instance.arrayNode();
+        done.result().results().forEach(result -> results.add(ProtoJson.ofResult(schemas, result)));
+        if (results.size() != calls.size()) {
+            throw OperatorException.failure("the node reports " + results.size() + " results for the " + calls.size()
+                    + " calls of transaction " + done.id());
+        }
         return new ModuleAnswers.Called(
-                ProtoJson.ofResult(schemas, result),
+                isSingle() ? results.get(0) : results,
                 done.height(),
                 done.id(),
-                local.get().signer().publicKey().address());
+                local.signer().publicKey().address());
     }
 
     @Override
     protected void show(ModuleAnswers.Called answer, Terminal terminal) {
         terminal.show("final in block " + answer.height() + ": transaction " + answer.txId());
-        terminal.show(Json.printable(answer.result()));
+        Iterable<JsonNode> results = isSingle() ? List.of(answer.result()) : answer.result();
+        results.forEach(result -> terminal.show(Json.printable(result)));
     }
 }

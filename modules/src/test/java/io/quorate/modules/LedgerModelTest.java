@@ -161,7 +161,7 @@ class LedgerModelTest {
     private static void describe(DecisionView view, TopicModel topic, Facts facts) {
         facts.add(view.status());
         facts.add(view.result());
-        facts.add(view.rules().agreesWith(topic.rules()));
+        facts.add(view.rules().firstDifference(topic.rules()).isEmpty());
         facts.add(view.voteCount());
         facts.add(view.pruned());
         facts.add(view.closing().map(Closing::time));

@@ -139,12 +139,26 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
                         && electors.groups().equals(Groups.of(asked));
     }
 
-    /** Whether a decision opened with the given rules would have the same rules, apart from the weights. */
-    public boolean agreesWith(DecisionRules asked) {
-        return hasElectorate(asked.electorate())
-                && quorum == asked.quorum()
-                && weighting == asked.weighting()
-                && ballot.equals(asked.ballot());
+    /**
+     * Compares these rules with those that a decision would have if it were opened as asked, apart from the weights.
+     *
+     * @return the first rule that differs: {@code electorate}, {@code quorum}, {@code weighting}, {@code ballot} (open or
+     *     secret) or {@code deadline}; empty if none does
+     */
+    public Optional<String> firstDifference(DecisionRules asked) {
+        if (!hasElectorate(asked.electorate())) {
+            return Optional.of("electorate");
+        }
+        if (quorum != asked.quorum()) {
+            return Optional.of("quorum");
+        }
+        if (weighting != asked.weighting()) {
+            return Optional.of("weighting");
+        }
+        if (isSecret() != (asked.ballot() instanceof BallotRule.Secret)) {
+            return Optional.of("ballot");
+        }
+        return ballot.equals(asked.ballot()) ? Optional.empty() : Optional.of("deadline");
     }
 
     QuorumProto.Decision.Rules toProto() {

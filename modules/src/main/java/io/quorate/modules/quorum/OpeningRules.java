@@ -50,8 +50,9 @@ final class OpeningRules {
     }
 
     private static RejectedException taken(CallContext context, OpenDecision operation, Decision known) {
-        if (!known.rules().agreesWith(operation.rules())) {
-            return QuorumFailures.OTHER_RULES.reject();
+        Optional<String> difference = known.rules().firstDifference(operation.rules());
+        if (difference.isPresent()) {
+            return QuorumFailures.OTHER_RULES.reject(difference.get());
         }
         return known.status(context.time()).isClosed()
                 ? QuorumFailures.TOPIC_CLOSED.reject()

@@ -27,7 +27,7 @@ public final class QuorumFailures {
             1,
             "there is no decision on this topic, and the sender may not open it: it is outside its namespace or prefixes");
     public static final FailureReason OTHER_RULES =
-            ALL.add("RULES_MISMATCH", 0, "there is a decision on this topic already, with other rules");
+            ALL.add("RULES_MISMATCH", 0, "there is a decision on this topic already, and it has a different {}");
     public static final FailureReason OTHER_TOTAL = ALL.add("RULES_MISMATCH", 1, "totalInstances was fixed at {}");
     public static final FailureReason BALLOT_IS_SECRET =
             ALL.add("RULES_MISMATCH", 2, "the ballot is secret: commit first, and reveal later");

@@ -123,30 +123,79 @@ class NamesCommandsTest {
         CommandResult alone = run(gate + "alice/build-1");
         assertThat(alone.status()).isNotZero();
         assertThat(alone.out()).startsWith("NOT PASSED").contains("no list of electors");
+
+        output("receipt --decision alice/build-1 --out DIR/alone.json");
+        CommandResult verified = CommandResult.of(
+                "verify",
+                directory.resolve("alone.json").toString(),
+                "--chain=" + cluster.genesisFile(),
+                "--policy=" + directory.resolve("policy.json"),
+                "--decision=alice/build-1",
+                "--expect=yes");
+        assertThat(verified.status()).isEqualTo(1);
+        assertThat(verified.out()).startsWith("NOT APPROVED").doesNotContain("proven:");
     }
 
     @Test
-    void aFreshKeyWritesNothing() throws IOException {
-        Files.writeString(directory.resolve("forgery.json"), """
-                [{"operation": "registerInstance", "instanceId": "a"},
-                 {"operation": "openDecision", "decision": "release-7", "instances": ["a"]},
-                 {"operation": "castVote", "instanceId": "a", "decision": "release-7", "value": "approve"}]""");
+    void aFreshKeyWritesNothing() {
+        String forgery = "call quorum {'open':{'decision':'alice/release-7','listed':{'ids':['alice/a']}}}"
+                + " quorum {'vote':{'instanceId':'alice/a','decision':'alice/release-7','value':'approve'}}";
 
-        assertThat(error("send DIR/forgery.json KEY")).contains("UNKNOWN_SENDER");
-        assertThat(error("send DIR/forgery.json KEY CHAIN")).contains("UNKNOWN_SENDER");
+        assertThat(error(forgery + " KEY")).contains("UNKNOWN_SENDER");
+        assertThat(error(forgery + " KEY CHAIN")).contains("UNKNOWN_SENDER");
         assertThat(error("decision show release-7")).contains("no decision \"alice/release-7\"");
+    }
+
+    @Test
+    void severalCallsTakeEffectTogetherOrNotAtAll() {
+        output("instance register batch --prefix batch- KEY");
+        String put = " kv {'put':{'key':'alice/batch-1','value':'dg=='}}";
+        String delete = " kv {'delete':{'key':'alice/batch-2'}}";
+
+        assertThat(error("call" + put + delete + " KEY")).contains("NO_SUCH_KEY");
+        error("kv get batch-1");
+        assertThat(output("call" + put + put.replace("-1", "-2") + delete + " KEY CHAIN"))
+                .hasLineCount(4)
+                .containsSubsequence("created", "batch-1", "created", "batch-2", "deleted", "batch-2");
+        assertThat(output("kv get batch-1")).contains("v");
+
+        assertThat(error("call" + put + delete)).contains("several calls require --key-file");
+        assertThat(error("call" + put + " kv KEY")).contains("followed by one JSON message");
+        assertThat(error("call" + put + " kv {'putt':{}} KEY")).contains("call 2: ", "putt");
+    }
+
+    @Test
+    void aLocallySignedOpeningHasTheRulesOfItsOptions() {
+        output("instance register opener --prefix local- KEY");
+        output("instance register first");
+        output("instance register second");
+        List<String> rules = List.of(
+                "--total-instances 5 --quorum plurality",
+                "--instances first,second --quorum supermajority --until 2099-01-01T00:00:00Z",
+                "--group first,opener --group second --min-groups 1",
+                "--secret --commits-until 2099-01-01T00:00:00Z --reveals-until 2099-01-02T00:00:00Z");
+
+        for (int i = 0; i < rules.size(); i++) {
+            String open = "decision open local-" + i + " " + rules.get(i);
+            output(open + " KEY");
+            assertThat(error(open)).as("the node signs the same rules").contains("ALREADY_OPENED");
+        }
+        assertThat(error("decision open local-0 --total-instances 4 --quorum plurality"))
+                .contains("RULES_MISMATCH", "a different electorate");
+        assertThat(error("decision open local-0 --total-instances 5")).contains("a different quorum");
+        assertThat(error("decision open local-1 --instances first,second --quorum supermajority"))
+                .contains("a different deadline");
+        assertThat(error("decision open local-3")).contains("a different ballot");
     }
 
     @ParameterizedTest
     @CsvSource({"ci-1, KEY", "ci-2, KEY CHAIN"})
-    void anOwnKeyWritesUnderItsPrefixesOnly(String name, String key) throws IOException {
+    void anOwnKeyWritesUnderItsPrefixesOnly(String name, String key) {
         output("instance register " + name + " --prefix " + name + ". " + key);
-        Files.writeString(
-                directory.resolve("put.json"),
-                "{\"operation\": \"putValue\", \"key\": \"" + name + ".b\", \"value\": \"v\"}");
 
         assertThat(output("kv put " + name + ".a v " + key)).contains("\"alice/" + name + ".a\"");
-        assertThat(output("send DIR/put.json " + key)).contains("\"alice/" + name + ".b\"");
+        assertThat(output("call kv {'put':{'key':'alice/" + name + ".b'}} " + key))
+                .contains("\"alice/" + name + ".b\"");
         assertThat(output("call kv {'delete':{'key':'alice/" + name + ".b'}} " + key))
                 .contains("deleted");
         assertThat(output("decision open " + name + ".build --instances " + name + " " + key))

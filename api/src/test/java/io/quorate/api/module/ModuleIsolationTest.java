@@ -10,6 +10,7 @@ import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -153,7 +154,7 @@ class ModuleIsolationTest {
     private String execute(String call) {
         Transaction transaction = new Transaction.Draft(
                         genesis.chain(),
-                        genesis.members().get(0).account(),
+                        DevelopmentKeys.ALICE.operator().publicKey(),
                         new Transaction.Salt(0, 0),
                         genesis.time(),
                         List.of(Operation.of("probe", StringValue.of(call)).encode()))

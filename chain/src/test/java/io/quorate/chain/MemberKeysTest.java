@@ -145,7 +145,7 @@ class MemberKeysTest {
     }
 
     @Test
-    void aRequestThatFailsSpendsItsNumber() {
+    void failedOwnerRequestConsumesItsSequenceNumber() {
         Operation early =
                 signed(chain.request("b", action -> action.getRevokeKeyBuilder().setAddress(address("ci"))), "b owner");
         assertThat(chain.send("c node", early)).isEqualTo("UNKNOWN_KEY");
@@ -156,7 +156,7 @@ class MemberKeysTest {
     }
 
     @Test
-    void nobodyButTheOwnerSpendsItsNumber() {
+    void onlyTheOwnerCanConsumeItsSequenceNumber() {
         OwnerRequest leave = chain.request("b", action -> action.getLeaveBuilder());
         long now = chain.time.millis();
         GovernanceProto.SignedOwnerRequest forged = OwnerRequests.sign(leave, key("c owner")).toBuilder()
@@ -236,7 +236,7 @@ class MemberKeysTest {
     }
 
     @Test
-    void revocationsAndOwnerRequestsTakeTheLaneUnlessAnInstanceSendsThem() {
+    void revocationsAndOwnerRequestsUseTheReservedLaneUnlessAnInstanceSendsThem() {
         chain.send("b operator", chain.register("b/ci", "ci"));
         Operation request = signed(chain.request("c", action -> action.getLeaveBuilder()), "c owner");
 

@@ -184,7 +184,7 @@ class ModuleFaultsTest {
     }
 
     @Test
-    void aRejectionHasItsModuleCodeAndDetailsAndTheSchemaAloneGivesItsSentence() {
+    void rejectionCarriesModuleCodeAndDetailsAndItsMessageComesFromTheSchema() {
         fault = context -> {
             throw DENIED.reject("bob", 5);
         };
@@ -199,7 +199,7 @@ class ModuleFaultsTest {
     }
 
     @Test
-    void allExceptionsAreOneCodeWithoutDetails() {
+    void everyExceptionFailsWithModuleErrorAndNoDetails() {
         List<Consumer<WriteContext>> faults = List.of(
                 context -> Optional.empty().orElseThrow(),
                 context -> context.put(Table.of("other", "marks", NONE), "", NONE),
@@ -242,7 +242,7 @@ class ModuleFaultsTest {
     }
 
     @Test
-    void aModuleCannotCatchItsWayOutOfTheWorkLimit() {
+    void catchingTheWorkLimitExceptionStillFailsTheTransaction() {
         Consumer<WriteContext> caught = swallowing(ModuleFaultsTest::exhaust);
         for (Consumer<WriteContext> each :
                 List.<Consumer<WriteContext>>of(ModuleFaultsTest::exhaust, caught, caught.andThen(context -> {
@@ -290,7 +290,7 @@ class ModuleFaultsTest {
     }
 
     @Test
-    void theNameOfAnUnknownModuleIsNoPartOfTheResult() {
+    void resultDoesNotContainTheNameOfAnUnknownModule() {
         TransactionResult.Failed failed =
                 failureOf(Operation.of("unknown", NONE).encode());
 
@@ -320,7 +320,7 @@ class ModuleFaultsTest {
     }
 
     @Test
-    void anErrorOfTheMachineMakesAProposalInvalidAndIsNoResult() {
+    void virtualMachineErrorInvalidatesTheProposalInsteadOfFailingTheTransaction() {
         for (Error error : List.of(new StackOverflowError(), new OutOfMemoryError(), new InternalError())) {
             fault = context -> {
                 throw error;
@@ -332,7 +332,7 @@ class ModuleFaultsTest {
     }
 
     @Test
-    void anErrorThatALibraryWrapsInAnExceptionIsNoResultEither() {
+    void wrappedVirtualMachineErrorIsNotRecordedAsAResult() {
         fault = context ->
                 CompletableFuture.failedFuture(new OutOfMemoryError()).join();
 

@@ -35,7 +35,7 @@ class PenaltyTest {
     // ---- the table
 
     @Test
-    void equivocationCostsFivePercentAndJailsForGood() {
+    void equivocationCostsFivePercentAndTombstonesTheValidator() {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
         chain.accuse(chain.equivocation("d", ONE, 7));
@@ -270,7 +270,7 @@ class PenaltyTest {
     }
 
     @Test
-    void genesisSetsTheFigures() {
+    void genesisSetsThePenaltyRates() {
         MemberChain chain = MemberChain.of(new Staking(2_500, 333, true, true), 1_000, 1_000, 1_000, 1_000, 1_000);
 
         chain.accuse(chain.equivocation("d", ONE, 7));

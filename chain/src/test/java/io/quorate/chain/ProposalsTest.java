@@ -153,7 +153,7 @@ class ProposalsTest {
     }
 
     @Test
-    void aThiefDoesNotFoilTheRecoveryByInstallingTheNewOwnerKeyFirst() {
+    void ownerRecoverySucceedsEvenIfAThiefInstallsTheNewKeyFirst() {
         GovernanceProto.NewKey heir = chain.newKey("d", "heir", Role.OWNER);
         Proposal recovery = chain.propose(action -> action.getReplaceOwnerBuilder()
                 .setMember("d")
@@ -191,7 +191,7 @@ class ProposalsTest {
     }
 
     @Test
-    void anExpelledMemberLosesItsKeysAtOnceItsSeatWithTheEpochAndStaysSlashable() {
+    void expelledMemberLosesItsKeysAtOnceLeavesTheSetAtEpochEndAndStaysSlashable() {
         chain.send("d operator", write("d/x"));
         chain.decide(expel("d"));
 

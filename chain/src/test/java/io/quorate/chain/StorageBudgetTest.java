@@ -143,7 +143,7 @@ class StorageBudgetTest {
     }
 
     @Test
-    void atMostOnePeriodIsSavedUp() {
+    void balanceNeverExceedsTheBudgetOfOnePeriod() {
         useUp("d operator");
         chain.time = chain.time.plus(Duration.ofDays(36_500));
 
@@ -184,7 +184,7 @@ class StorageBudgetTest {
     }
 
     @Test
-    void whatFailsInTheLaneIsPaidFromTheGeneralBalance() {
+    void failedTransactionsOfTheReservedLaneAreChargedToTheGeneralBalance() {
         List<Operation> failing = List.of(
                 InstanceKeyRules.revoke("d/nobody"),
                 new SubmitEvidence(chain.invalidProposal("b", chain.epoch, 7, 1)),

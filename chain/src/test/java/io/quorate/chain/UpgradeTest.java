@@ -158,7 +158,7 @@ class UpgradeTest {
     }
 
     @Test
-    void aTrialSeesThePresentStateAndChangesNothing() {
+    void trialMigrationReadsTheCurrentStateWithoutChangingIt() {
         scheduleMigration(store -> store.get(Notes.NOTES, "b/x").orElseThrow());
 
         assertThat(chain.chain.tryUpgrade(chain.state(), scheduled())).isFalse();
@@ -177,7 +177,7 @@ class UpgradeTest {
     }
 
     @Test
-    void aStackOverflowFailsATrial() {
+    void stackOverflowFailsTheTrialMigration() {
         scheduleMigration(store -> {
             throw new StackOverflowError();
         });
@@ -218,7 +218,7 @@ class UpgradeTest {
     }
 
     @Test
-    void anUpgradeNeitherKeepsAVersionNorAddsAReservedName() {
+    void upgradeMustRaiseTheVersionAndCannotUseAReservedName() {
         assertThat(chain.decide(upgrade(1, 1, Duration.ZERO))).isEqualTo("INVALID_UPGRADE");
         assertThat(chain.decide(upgrade(1, 2, Duration.ZERO)
                         .andThen(action -> action.getScheduleUpgradeBuilder()

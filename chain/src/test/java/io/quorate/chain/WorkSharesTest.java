@@ -41,7 +41,7 @@ class WorkSharesTest {
     }
 
     @Test
-    void laboriousTransactionsOfOneMemberDoNotEndTheBlockForAnother() {
+    void expensiveTransactionsOfOneMemberDoNotCrowdOutAnotherMember() {
         List<Transaction> heavy =
                 IntStream.range(0, 100).mapToObj(i -> laborious()).toList();
         List<Transaction> light = IntStream.range(0, 100)

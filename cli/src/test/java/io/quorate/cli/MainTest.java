@@ -244,7 +244,7 @@ class MainTest {
     }
 
     @Test
-    void anErrorOfJavaIsOneLineThatSaysWhatToDo() {
+    void jvmErrorIsReportedInOneLineWithAdvice() {
         Map<String, Error> errors = Map.of(
                 "-Xmx",
                 new OutOfMemoryError("Java heap space"),

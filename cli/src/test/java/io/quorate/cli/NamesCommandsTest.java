@@ -137,7 +137,7 @@ class NamesCommandsTest {
     }
 
     @Test
-    void aFreshKeyWritesNothing() {
+    void unregisteredKeyCannotWrite() {
         String forgery = "call quorum {'open':{'decision':'alice/release-7','listed':{'ids':['alice/a']}}}"
                 + " quorum {'vote':{'instanceId':'alice/a','decision':'alice/release-7','value':'approve'}}";
 

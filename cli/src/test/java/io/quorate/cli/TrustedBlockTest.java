@@ -93,7 +93,7 @@ class TrustedBlockTest {
                 "snapshot verify --chain dev --in @fork",
                 "snapshot import --chain dev --in @fork --base-path @new"
             })
-    void theFoundersSnapshotIsRefusedByWhoeverKnowsALaterBlock(String command) {
+    void snapshotForgedByFormerValidatorsIsRefusedGivenALaterTrustedBlock(String command) {
         for (String trust : List.of(" --old-base-path @honest", " --trusted " + honest)) {
             assertThat(run(1, command + trust))
                     .contains("no certificates lead from the trusted block 2", "export --trusted " + honest);
@@ -117,7 +117,7 @@ class TrustedBlockTest {
     }
 
     @Test
-    void anOwnBlockExpiresOnceTheValidatorsHaveChanged() {
+    void localBlockOlderThanTheEvidenceWindowIsNotTrustedAcrossAChangeOfValidators() {
         try (History history = new History("later")) {
             history.add(2, FOUR, FOUNDER);
         }
@@ -173,7 +173,7 @@ class TrustedBlockTest {
     }
 
     @Test
-    void theOptionIsNeverIgnored() {
+    void trustedOptionIsNeverSilentlyIgnored() {
         assertThat(run(2, "gate topic --expect yes --trusted " + honest)).contains("requires --chain");
         assertThat(run(2, "kv put key value --trusted " + honest)).contains("require --key-file");
     }

@@ -63,7 +63,7 @@ class AccessFailuresTest {
         "503, <html>No server is available, PROXY_UNAVAILABLE, false",
         "504, upstream request timeout, PROXY_UNAVAILABLE, false"
     })
-    void failuresAreToldApart(int status, String body, AccessException.Reason reason, boolean permanent)
+    void kindsOfAccessFailureAreDistinguished(int status, String body, AccessException.Reason reason, boolean permanent)
             throws IOException {
         AccessException failure = failure(answering(status, body));
 

@@ -149,7 +149,7 @@ class FailoverTest {
     }
 
     @Test
-    void theSameTransactionGoesOnFromNodesThatDoNotFinalizeIt() throws Exception {
+    void transactionIsResubmittedToTheNextNodeIfOneDoesNotFinalizeIt() throws Exception {
         Scripted last = node(executed());
         QuorateClient client =
                 QuorateClient.at(node(DROP).url(), node(status("PENDING")).url(), last.url());
@@ -198,7 +198,7 @@ class FailoverTest {
 
     /** One of the two nodes lies, or the expiry is wrong. Only after EXPIRED would the caller sign again. */
     @Test
-    void expiredDoesNotOverruleExecuted() throws Exception {
+    void executedStatusTakesPrecedenceOverExpired() throws Exception {
         assertThat(ask(status("EXECUTED"), status("EXPIRED"))).isInstanceOf(Submission.Pruned.class);
     }
 

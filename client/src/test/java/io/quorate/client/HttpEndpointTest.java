@@ -141,7 +141,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void whatAServerSendsUnaskedIsNotTheNextAnswer() throws Exception {
+    void unsolicitedResponseIsNotUsedForTheNextRequest() throws Exception {
         Future<HttpEndpoint.Response> first = post(endpoint);
         try (Socket idle = server.accept()) {
             answer(idle, OK);

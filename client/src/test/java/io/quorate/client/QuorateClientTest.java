@@ -306,7 +306,7 @@ class QuorateClientTest {
     }
 
     @Test
-    void aTimeFarAheadMayComeFromClocksThatWereFast() {
+    void errorForABlockTimeFarAheadMentionsFastClocks() {
         answersHead(3, System.currentTimeMillis() + 3_600_000);
 
         assertThatThrownBy(() -> client().expiry(Duration.ofMinutes(2)))

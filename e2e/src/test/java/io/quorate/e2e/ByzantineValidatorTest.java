@@ -104,7 +104,7 @@ class ByzantineValidatorTest {
     }
 
     @Test
-    void exaggeratedMessagesAreHarmless() throws Exception {
+    void messagesWithExtremeValuesAreHarmless() throws Exception {
         assertHarmless("brag");
     }
 

@@ -15,7 +15,8 @@ class ClonedMachineTest {
     private static final String REASON = "another node runs with";
 
     @Test
-    void aCopyIsRefusedOrSaysEverywhereThatItDoesNotSignAndNobodyIsPunished(@TempDir Path directory) throws Exception {
+    void clonedValidatorIsRefusedOrReportsThatItDoesNotSignAndNobodyIsSlashed(@TempDir Path directory)
+            throws Exception {
         // A silenced node tries again in the next epoch, so the epochs keep their default length.
         List<Machine> machines = Machine.testnet(directory, 2, " --block-interval 200ms");
         try (LogCapture log = new LogCapture("quorate", Level.INFO);

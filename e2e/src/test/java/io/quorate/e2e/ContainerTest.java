@@ -42,7 +42,7 @@ class ContainerTest {
     }
 
     @Test
-    void eitherTheBasePathOrTmpMustAllowCode() throws Exception {
+    void eitherTheBasePathOrTmpMustAllowExecution() throws Exception {
         Programs.Ran ran = contained("""
                 mount -t tmpfs -o noexec none base
                 node
@@ -61,7 +61,7 @@ class ContainerTest {
 
     /** Java calls the home of such a user "?". */
     @Test
-    void aUserWithoutAnEntryInPasswdHasTheHomeOfTheVariable() throws Exception {
+    void userWithoutAPasswdEntryGetsItsHomeFromTheEnvironment() throws Exception {
         Programs.Ran ran = Shell.in(directory).run("""
                 export _JAVA_OPTIONS='-Duser.home=?' XDG_DATA_HOME=
                 HOME=/home/any quorate --chain dev --print-config
@@ -74,7 +74,7 @@ class ContainerTest {
 
     /** The node waits at a pipe for its settings, so the signal comes at a known moment. */
     @Test
-    void aStopBeforeTheSettingsAreReadIsASuccess() throws Exception {
+    void sigtermBeforeTheSettingsAreReadExitsWithZero() throws Exception {
         Programs.Ran ran = Shell.in(directory).run("""
                 mkfifo node.toml
                 quorate --config node.toml &
@@ -87,7 +87,7 @@ class ContainerTest {
     }
 
     @Test
-    void aStopWhileTheKeysAreReadIsASuccess() throws Exception {
+    void sigtermWhileTheKeysAreReadExitsWithZero() throws Exception {
         Programs.Ran ran = Shell.in(directory).run("""
                 mkfifo -m 600 secret
                 quorate --chain dev --base-path base --port 0 --rpc-port 0 --passphrase-file secret &

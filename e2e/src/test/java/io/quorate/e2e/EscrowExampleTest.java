@@ -35,7 +35,7 @@ class EscrowExampleTest {
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void itSurvivesRestartsAKillAndSnapshotSyncAndAFaultyModuleBesideIt() throws Exception {
+    void escrowSurvivesRestartsAKillSnapshotSyncAndAFaultyModuleBesideIt() throws Exception {
         shell = Shell.in(directory);
         Path faulty = directory.resolve("faulty.jar");
         FaultyModule.writeJar(faulty);

@@ -321,7 +321,7 @@ class HttpTest {
     }
 
     @Test
-    void aProbeUnderAForeignNameLearnsNoDetails(@TempDir Path directory) throws Exception {
+    void healthProbeWithAnUnlistedHostNameGetsNoDetails(@TempDir Path directory) throws Exception {
         Programs.Ran ran = Shell.in(directory)
                 .run("curl -s -H Host:rebound.example " + at("alice").url().resolve("/health"));
 

@@ -199,7 +199,7 @@ class LauncherTest {
     }
 
     @Test
-    void aStopDuringTheBuildIsASuccess() throws Exception {
+    void stoppingDuringTheBuildExitsWithZero() throws Exception {
         sources("kill $PPID; exec sleep 600");
 
         Programs.Ran ran = launchFromSources("node");
@@ -209,7 +209,7 @@ class LauncherTest {
     }
 
     @Test
-    void aCollectorThatThePlatformChoseIsTheOnlyOne() throws Exception {
+    void launcherAddsNoGarbageCollectorIfThePlatformChoseOne() throws Exception {
         assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseG1GC $0 status").out())
                 .contains("Main")
                 .doesNotContain("SerialGC");

@@ -197,7 +197,7 @@ class LyingNodeTest {
 
     /** A gate opens only for a proven result, also if the node invents the whole decision. */
     @Test
-    void anInventedResultOpensNoGate() {
+    void gateRejectsAResultThatTheNodeInvented() {
         String topic = name("topic");
         succeeds("vote", "--instance", INSTANCE, "--decision", topic, "--value", "no", "--total-instances", "2");
         ObjectNode invented = Json.object();
@@ -228,7 +228,7 @@ class LyingNodeTest {
 
     /** The case of verifying.md, Policies: one key opens a topic for its own instance, and a node names others. */
     @Test
-    void aSelfApprovalPassesNoPolicyWhoeverTheNodeNamesAsVoters() throws Exception {
+    void selfApprovalFailsThePolicyEvenIfTheNodeLiesAboutTheVoters() throws Exception {
         String topic = name("topic");
         Path policy = policy("alice/real-approver");
         succeeds("decision", "open", topic, "--instances", INSTANCE);

@@ -120,7 +120,7 @@ class DeadlineTest {
      * A block records at most 100 closings and emits their events. Queries and votes treat the others as closed, too.
      */
     @Test
-    void aBlockRecordsAtMostAHundredClosings() {
+    void blockClosesAtMostAHundredOverdueDecisions() {
         LedgerTestChain chain = LedgerTestChain.fresh();
         chain.register("anna/late");
         int decisions = 2 * CLOSINGS + 1;
@@ -205,7 +205,7 @@ class DeadlineTest {
     }
 
     @Test
-    void decidedDecisionsDoNotCountTowardsTheHundred() {
+    void decidedDecisionsDoNotCountTowardsTheLimitOfClosingsPerBlock() {
         LedgerTestChain chain = LedgerTestChain.fresh();
         chain.register("anna/a");
         openUntil(chain, "anna/decided", 1_500, 1_000);

@@ -52,7 +52,7 @@ class FailureTest {
     }
 
     @Test
-    void theSentenceIsMadeFromTheDetailsAndIsNotHashed() {
+    void failureMessageIsBuiltFromTheDetailsAndIsNotHashed() {
         TransactionResult result = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
 
         assertThat(Ledger.SCHEMAS.message((TransactionResult.Failed) result))
@@ -63,7 +63,7 @@ class FailureTest {
     }
 
     @Test
-    void forgedDetailsNeverReachTheSentence() {
+    void forgedDetailsNeverAppearInTheFailureMessage() {
         for (String details : List.of("09", "1200", "12031201ff", "7801")) {
             assertThat(Ledger.SCHEMAS.message(new TransactionResult.Failed(
                             ID, 0, "quorum", "NOT_REGISTERED", HexFormat.of().parseHex(details))))

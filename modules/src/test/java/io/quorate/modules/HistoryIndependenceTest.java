@@ -38,7 +38,7 @@ class HistoryIndependenceTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void forDecisionsAndValues(long seed) {
+    void stateIsHistoryIndependentForDecisionsAndValues(long seed) {
         LedgerTestChain chain = RandomChain.fresh();
         chain.compareHistories(seed);
         for (RandomChain.Step step : RandomChain.steps(seed, 120)) {
@@ -49,7 +49,7 @@ class HistoryIndependenceTest {
     /** Hundreds of decisions open, get votes, expire and are pruned at once, while the replay window moves on. */
     @Test
     @Tag("full")
-    void forFullBlocksReplaysAndBacklogsOfUpkeep() {
+    void stateIsHistoryIndependentForFullBlocksReplaysAndBacklogs() {
         fullBlocks(1, 6);
     }
 

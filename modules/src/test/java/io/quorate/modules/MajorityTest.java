@@ -57,7 +57,7 @@ class MajorityTest {
     }
 
     @Test
-    void theOnlyCommitmentOfThreeDecidesNothing() {
+    void oneCommitmentOutOfThreeIsNotAMajority() {
         Poll poll = Poll.of("a", "b", "c");
         poll.open(rules(listed("a", "b", "c"), QuorumKind.MAJORITY, poll.secret(100, 200)));
         poll.commit("a=approve");

@@ -166,7 +166,7 @@ class NamesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"STAKE", "EFFECTIVE"})
-    void anElectorWeighsWhatItsMemberDoesAndNoStakeCountsTwice(Weighting weighting) {
+    void electorHasItsMembersWeightAndNoStakeCountsTwice(Weighting weighting) {
         chain = new LedgerTestChain(LedgerTerms.DEFAULT, 30, 20, 10);
         Stream.of("alice/ann", "alice/abe", "bob/ben").forEach(this::register);
 
@@ -188,7 +188,7 @@ class NamesTest {
     }
 
     @Test
-    void anElectorateWithoutAListIsTheOpenersOwn() {
+    void openElectorateAcceptsOnlyInstancesOfTheOpenersMember() {
         PublicKey ann = register("alice/ann");
         PublicKey ben = register("bob/ben");
         succeed(ALICE, open(RELEASE));
@@ -269,7 +269,7 @@ class NamesTest {
     }
 
     @Test
-    void aKeyOfTheStoreIsItsMembersWhicheverOfItsKeysWroteIt() {
+    void storeEntryBelongsToTheMemberWhicheverOfItsKeysWroteIt() {
         PublicKey ci = register("alice/ci", "build/", "status");
         succeed(ci, put("alice/build/1", "a"), put("alice/status", "a"));
         succeed(ALICE, put("alice/build/1", "b"), put("alice/budget", "b"));

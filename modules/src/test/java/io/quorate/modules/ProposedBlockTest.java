@@ -34,7 +34,7 @@ class ProposedBlockTest {
     private final LedgerTestChain chain = LedgerTestChain.fresh();
 
     @Test
-    void aLeaderEndsItsBlockBeforeShortVotesHaveLongResults() {
+    void leaderEndsItsBlockBeforeTheResultsOfVotesGrowTooLarge() {
         List<Transaction> deciding = secondVotes("x".repeat(QuorumOperation.MAX_VOTE_BYTES));
 
         Execution proposed = propose(deciding);
@@ -47,7 +47,7 @@ class ProposedBlockTest {
     }
 
     @Test
-    void aHostileLeadersBlockWithAllTheseVotesIsInvalid() {
+    void blockWhoseVotesHaveTooLargeResultsIsInvalid() {
         List<Transaction> deciding = secondVotes("x".repeat(QuorumOperation.MAX_VOTE_BYTES));
 
         assertThat(chain.ledger().execute(chain.state(), next(), deciding))
@@ -58,7 +58,7 @@ class ProposedBlockTest {
     }
 
     @Test
-    void aStackOverflowIsNoResultAndDoesNotStopTheNode() {
+    void stackOverflowIsNotRecordedAsAResultAndDoesNotStopTheNode() {
         Outcome outcome = new GuardedApplication(chain.ledger())
                 .execute(
                         MerkleState.of(

@@ -47,7 +47,7 @@ class SupermajorityTest {
         "a=y b=x c=x, DECIDED, x",
         "a=x b=y c=z, NO_CONSENSUS, "
     })
-    void ofThree(String votes, Status status, String result) {
+    void supermajorityOfThreeElectorsNeedsTwoEqualVotes(String votes, Status status, String result) {
         Poll poll = Poll.of("a", "b", "c").open(rules(listed("a", "b", "c"), QuorumKind.SUPERMAJORITY));
 
         assertThat(poll.vote(votes)).isEqualTo(status);

@@ -79,7 +79,7 @@ class WeightingTest {
     }
 
     @Test
-    void aGrantOfGenesisAlsoStandsInForAnEffectiveWeight() {
+    void weightGrantedInGenesisIsAlsoUsedAsTheEffectiveWeight() {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,

@@ -92,7 +92,7 @@ class ByzantineBehaviorsTest {
 
     /** Which behaviours are observed depends on the seed. */
     @Test
-    void aChameleonShowsSeveralBehaviors() {
+    void chameleonSwitchesBetweenSeveralBehaviors() {
         Set<String> seen = new TreeSet<>();
         for (long seed = 77; seed < 82; seed++) {
             ObservedBehavior observedBehavior = new ObservedBehavior(4);

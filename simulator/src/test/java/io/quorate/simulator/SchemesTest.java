@@ -98,7 +98,7 @@ class SchemesTest {
     @ParameterizedTest
     @MethodSource("schemesAndCharacters")
     @Tag("exhaustive")
-    void eachCharacterIsTolerated(String scheme, BehaviorKind kind) {
+    void eachByzantineBehaviorIsTolerated(String scheme, BehaviorKind kind) {
         assertThat(run(scheme, kind).violation()).isEmpty();
     }
 }

@@ -126,7 +126,7 @@ class BasePathTest {
 
     /** Unreleased builds wrote "quorate base path" with the numbers 1 to 8. */
     @Test
-    void aBasePathOfAnotherFormatGetsNotEvenALockFile() throws IOException {
+    void basePathOfAnotherFormatIsLeftUntouched() throws IOException {
         for (String format : new String[] {"quorate base path 1", "quorate base path 8", "quorate data format 2"}) {
             Files.writeString(directory.resolve("format"), format + "\n");
 

@@ -72,7 +72,7 @@ class PlantedModulesTest {
 
     @ParameterizedTest
     @MethodSource("planted")
-    void aloneItIsCaughtWithTheFirstKeyThatDiffers(Notes module) {
+    void moduleTesterCatchesNondeterminismAndNamesTheFirstDifferingKey(Notes module) {
         assertThatThrownBy(() -> ModuleTester.of(module, "alice").call("alice", StringValue.of("x")))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith(
@@ -81,7 +81,7 @@ class PlantedModulesTest {
 
     @ParameterizedTest
     @MethodSource("planted")
-    void inAClusterItIsCaughtWithTheFirstKeyThatDiffers(Notes module) {
+    void moduleClusterCatchesNondeterminismAndNamesTheFirstDifferingKey(Notes module) {
         assertThatThrownBy(() -> ModuleCluster.of(module).run(1))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll(
@@ -89,7 +89,7 @@ class PlantedModulesTest {
     }
 
     @Test
-    void aDeterministicModulePassesAlone() {
+    void deterministicModulePassesInModuleTester() {
         var notes = ModuleTester.of(new Notes(() -> "fixed"), "alice");
         notes.call("alice", StringValue.of("x"));
 

@@ -260,7 +260,7 @@ class ModuleIsolationTest {
     }
 
     @Test
-    void aStackOverflowInAnInitializerIsNoResultAndDoesNotAffectLaterCalls() {
+    void stackOverflowInAnInitializerIsNotRecordedAndDoesNotAffectLaterCalls() {
         overflow(() -> {});
         assertThatThrownBy(() -> execute("fragile")).isInstanceOf(StackOverflowError.class);
         assertThatThrownBy(() -> query("fragile")).isInstanceOf(StackOverflowError.class);

@@ -67,7 +67,7 @@ class ProtoJsonTest {
     }
 
     @Test
-    void whatHasNoJsonFormIsHexadecimal() {
+    void valuesWithoutAJsonFormAreShownInHexadecimal() {
         assertThat(ProtoJson.of(Any.newBuilder().setTypeUrl("a/b").build())).isEqualTo(read("'0a03612f62'"));
         assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, new byte[] {-1})).isEqualTo(read("'ff'"));
         assertThat(ProtoJson.ofResult(

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class HighestRateTest {
     @Test
-    void comesCloseFromBelowAndFromAbove() {
+    void searchConvergesOnTheHighestRateFromBelowAndAbove() {
         for (double first : new double[] {500, 4_900, 20_000}) {
             HighestRate search = new HighestRate(first, 1.4);
             double best = 0;
@@ -20,7 +20,7 @@ class HighestRateTest {
     }
 
     @Test
-    void goesOnDownwardsWhileNoRateHolds() {
+    void searchLowersTheRateUntilOneIsSustained() {
         HighestRate search = new HighestRate(1_400, 1.4);
         search.record(false);
         search.record(false);

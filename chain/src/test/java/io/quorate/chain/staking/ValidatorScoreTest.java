@@ -44,14 +44,14 @@ class ValidatorScoreTest {
     }
 
     @Test
-    void ninetyPercentOfTheDueShareGains500() {
+    void proposingNinetyPercentOfTheDueBlocksRaisesReputationBy500() {
         assertThat(after(new ValidatorScore(5_000, 10_000), 9, 10).reputation()).isEqualTo(5_500);
         assertThat(after(new ValidatorScore(5_000, 10_000), 8, 10).reputation()).isEqualTo(5_000);
         assertThat(after(new ValidatorScore(5_000, 10_000), 0, 0).reputation()).isEqualTo(5_500);
     }
 
     @Test
-    void lessThanHalfOfADueShareOfFourLoses200() {
+    void proposingUnderHalfOfAtLeastFourDueBlocksLowersReputationBy200() {
         assertThat(after(new ValidatorScore(5_000, 10_000), 1, 4).reputation()).isEqualTo(4_800);
         assertThat(after(new ValidatorScore(5_000, 10_000), 2, 4).reputation()).isEqualTo(5_000);
         assertThat(after(new ValidatorScore(5_000, 10_000), 0, 3).reputation()).isEqualTo(5_000);

@@ -16,7 +16,7 @@ class WorkMeterTest {
     }
 
     @Test
-    void catchingTheExceptionDoesNotReviveTheMeter() {
+    void meterStaysExhaustedAfterItsExceptionIsCaught() {
         assertThatThrownBy(() -> meter.charge(Price.READ, Long.MAX_VALUE))
                 .isInstanceOf(WorkMeter.ExhaustedException.class);
 
@@ -25,7 +25,7 @@ class WorkMeterTest {
     }
 
     @Test
-    void thereAreNoRefunds() {
+    void chargedWorkIsNeverRefunded() {
         assertThatThrownBy(() -> meter.charge(Price.READ, -1)).isInstanceOf(IllegalArgumentException.class);
     }
 }

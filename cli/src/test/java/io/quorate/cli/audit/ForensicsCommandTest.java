@@ -180,7 +180,7 @@ class ForensicsCommandTest {
 
     /** The evidence is in a block. The certificates that this node kept show nothing. */
     @Test
-    void whomTheChainPunishedIsNamedWithTheProof() {
+    void slashedValidatorIsReportedWithItsEvidence() {
         ValidatorIndex bob = GENESIS.validators()
                 .indexOf(DevelopmentKeys.BOB.consensus().publicKey())
                 .orElseThrow();
@@ -234,7 +234,7 @@ class ForensicsCommandTest {
     }
 
     @Test
-    void equalChainsNameNobody() {
+    void identicalChainsYieldNoAccusation() {
         Certificate final1 = certificate(finalize(1), DevelopmentKeys.ALICE, DevelopmentKeys.BOB);
         CommandResult commandResult =
                 CommandResult.of("forensics", "--chain", "local", node("alice", 1, final1), node("bob", 1, final1));
@@ -420,7 +420,7 @@ class ForensicsCommandTest {
     }
 
     @Test
-    void aNodeThatAlwaysHasAnotherPageIsGivenUpAtTheTimeout() throws Exception {
+    void endlessPaginationStopsAtTheTimeout() throws Exception {
         AtomicInteger view = new AtomicInteger();
         Supplier<String> nextPage = () -> certificatesJson(
                 certificate(Subject.nullify(Round.of(1, view.incrementAndGet())), DevelopmentKeys.ALICE));
@@ -438,7 +438,7 @@ class ForensicsCommandTest {
      * on.
      */
     @Test
-    void anInventedValidatorSetNamesNobody() throws Exception {
+    void forgedValidatorSetYieldsNoAccusation() throws Exception {
         Signer outsider = SignatureSchemes.ed25519().signer(new byte[32]);
         ValidatorSet invented =
                 ValidatorSet.of(List.of(new Validator(outsider.publicKey(), new VotingPower(100), 100)));

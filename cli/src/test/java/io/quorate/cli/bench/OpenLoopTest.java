@@ -51,7 +51,7 @@ class OpenLoopTest {
     }
 
     @Test
-    void whatFallsDueWhileTheLastBatchIsSentIsNotCountedAsUnsent() {
+    void transactionsDueDuringTheLastBatchAreNotCountedAsUnsent() {
         Timeline running = new Timeline() {
             private long passed;
 

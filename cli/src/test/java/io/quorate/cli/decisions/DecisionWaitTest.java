@@ -137,7 +137,7 @@ class DecisionWaitTest {
     }
 
     @Test
-    void atTheTimeOutTheLastKnownStateIsTold() throws Exception {
+    void timeoutReportsTheLastKnownState() throws Exception {
         answer = decision("OPEN", "");
         next.add(() -> answer = UNOPENED);
 
@@ -183,7 +183,7 @@ class DecisionWaitTest {
     }
 
     @Test
-    void aQuestionThatIsAlwaysRefusedIsNotRepeated() {
+    void permanentlyRefusedRequestIsNotRetried() {
         answer = error(-32602, "decision: too long");
 
         assertThatThrownBy(() -> await(Duration.ofHours(2)))
@@ -193,7 +193,7 @@ class DecisionWaitTest {
 
     @Test
     @Timeout(120)
-    void anEndlessListOfVotesDoesNotKeepTheGate() throws Exception {
+    void endlessListOfVotesDoesNotBlockTheGate() throws Exception {
         answer = answerWith(Json.object().put("status", "DECIDED").put("nextOffset", 1));
 
         assertThat(await(Duration.ZERO).reason()).contains("exceeds the pagination limit");
@@ -201,7 +201,7 @@ class DecisionWaitTest {
 
     @Test
     @Timeout(120)
-    void aNodeThatNeverAnswersDoesNotKeepTheGateBeyondItsTimeout() throws Exception {
+    void gateTimesOutIfTheNodeNeverAnswers() throws Exception {
         try (ServerSocket deaf = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             String line = "gate a --any-rules --expect b --timeout 1s --rpc-timeout 1h --rpc http://127.0.0.1:"
                     + deaf.getLocalPort();

@@ -43,7 +43,7 @@ class CeremonyTest {
     }
 
     @Test
-    void aFounderSeesThatItsEntryIsUnchangedAndWhatAllAgreeOn() {
+    void genesisVerifyConfirmsTheFoundersEntryAndPrintsTheSharedSettings() {
         Genesis genesis = GenesisFile.read(directory.resolve("genesis.json"));
 
         assertThat(succeed("genesis verify @genesis.json --member @a.json"))
@@ -97,7 +97,7 @@ class CeremonyTest {
     }
 
     @Test
-    void kindsOfGenesisThatNeedNoMemberFilesDoNotPassAsACeremony() throws IOException {
+    void genesisVerifyRejectsKindsOfGenesisThatNeedNoMemberFiles() throws IOException {
         String account = MemberFiles.keys(file("b"), Role.CONSENSUS).get(0).toHex();
         ObjectNode development = genesis().put("development", true);
         development.withObject("/validators/0").put("account", account).remove("file");

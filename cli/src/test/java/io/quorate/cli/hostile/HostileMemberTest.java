@@ -50,7 +50,7 @@ class HostileMemberTest extends AttackFixture {
 
     @ParameterizedTest
     @EnumSource(Role.class)
-    void everyKindInTheSchemasHasAnAttack(Role role) {
+    void everyMessageAndOperationKindHasAnAttack(Role role) {
         try (Attacker idle =
                 new Attacker(Chains.load("local"), MALLORY, role, QuorateClient.at("http://127.0.0.1:1"))) {
             assertThat(Attacks.of(idle).byKind().keySet()).containsExactlyInAnyOrderElementsOf(Attacks.kinds());
@@ -60,7 +60,7 @@ class HostileMemberTest extends AttackFixture {
     /** The budget is large, so that the transactions of every kind execute. */
     @Test
     @Tag("full")
-    void noKindLetsAMemberWithoutStakeHarmTheChain() throws Exception {
+    void noAttackByAMemberWithoutStakeHarmsTheChain() throws Exception {
         start(Role.MEMBER, LARGE_BUDGET);
 
         attackWithEveryKind(32, Transaction.MAX_BYTES);
@@ -72,7 +72,7 @@ class HostileMemberTest extends AttackFixture {
     /** The budget is small, so that a kind of transaction that does not spend from it shows. */
     @Test
     @Tag("full")
-    void noKindLetsAValidatorHarmTheChainOrExceedItsBudget() throws Exception {
+    void noAttackByAValidatorHarmsTheChainOrExceedsItsBudget() throws Exception {
         start(Role.VALIDATOR, SMALL_BUDGET);
 
         attackWithEveryKind(Long.MAX_VALUE, Long.MAX_VALUE);
@@ -83,7 +83,7 @@ class HostileMemberTest extends AttackFixture {
 
     @Test
     @Tag("full")
-    void noKindLetsAnExpelledValidatorHarmTheChainOrStoreAnything() throws Exception {
+    void noAttackByAnExpelledValidatorHarmsTheChainOrStoresAnything() throws Exception {
         start(Role.EXPELLED, LARGE_BUDGET);
 
         attackWithEveryKind(Long.MAX_VALUE, Long.MAX_VALUE);

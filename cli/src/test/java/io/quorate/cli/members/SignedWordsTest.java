@@ -65,7 +65,7 @@ class SignedWordsTest {
     }
 
     @Test
-    void everyValueOfAProposalChangesItsWords() throws Exception {
+    void descriptionOfAProposalReflectsEveryField() throws Exception {
         List<String> words = ProposalText.lines(proposal());
 
         assertThat(variants(proposal()))
@@ -75,7 +75,7 @@ class SignedWordsTest {
     }
 
     @Test
-    void everyValueOfARequestChangesItsWords() throws Exception {
+    void descriptionOfAnOwnerRequestReflectsEveryField() throws Exception {
         List<String> words = OwnerRequestText.lines(Encoding.embed(request()));
 
         assertThat(variants(request()))

@@ -72,7 +72,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    void theSameOptionsPrintTheSame() {
+    void outputIsDeterministic() {
         String[] words = {"simulate", "--nodes", "4", "--faulty", "1", "--byzantine", "chameleon", "--loss", "0.1"};
         assertThat(run(words)).isEqualTo(run(words));
     }
@@ -218,7 +218,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    void livePrintsTheSame() {
+    void liveModePrintsTheSameOutput() {
         String[] words = {"simulate", "--nodes", "4", "--faulty", "1", "--rounds", "2"};
         String[] live = Arrays.copyOf(words, words.length + 1);
         live[words.length] = "--live";
@@ -264,7 +264,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    void joinedKindsActTogether() {
+    void behaviorsJoinedByPlusAreCombined() {
         CommandResult commandResult = run(
                 "simulate",
                 "--nodes",
@@ -379,7 +379,7 @@ class SimulateCommandTest {
     }
 
     @Test
-    void thePictureIsASelfContainedPage() throws IOException {
+    void htmlDiagramIsSelfContained() throws IOException {
         Path html = directory.resolve("run.html");
         // A node that does not hear from the leader forwards the certificates it sees.
         run(

@@ -108,7 +108,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void damageIsAFaultThoughBlocksBecomeFinal() {
+    void databaseDamageIsReportedEvenWhileBlocksAreFinalized() {
         assertThat(diagnosis().isHealthy()).isTrue();
         health.put("healthy", false)
                 .putArray("disk")
@@ -231,7 +231,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void aValidatorThatHasYetToSignIsNoFault() {
+    void validatorThatIsStillStartingIsNotReportedAsAProblem() {
         health.put("healthy", false).put("finalizing", false);
         assertThat(diagnosis().advice()).contains("just started and is not signing yet");
 
@@ -380,7 +380,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void aYoungBlockProvesNothingWithoutAQuorumUntilMoreBlocksCome() {
+    void diagnosisIsInconclusiveWithoutAConnectedQuorumUntilMoreBlocksArrive() {
         assertThat(diagnosis().isUnclearSince(diagnosis())).isFalse();
         lose("bob", 100);
         Diagnosis first = diagnosis();
@@ -397,7 +397,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void aHaltThatHasJustBegunMayBeThisNodesOwnPartition() {
+    void diagnosisIsInconclusiveInTheFirstSecondsOfAHalt() {
         health.put("finalizing", false).put("progress", "STALLED").put("sinceFinalizedMillis", 10_200);
         assertThat(diagnosis().isUnclearSince(diagnosis())).isTrue();
 

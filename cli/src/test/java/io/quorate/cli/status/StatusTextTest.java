@@ -27,7 +27,7 @@ class StatusTextTest {
     }
 
     @Test
-    void aVotingValidatorWithoutANameIsNoFollower() {
+    void unnamedValidatorIsNotShownAsAFullNode() {
         state.putObject("self").put("index", 3);
         assertThat(lines().get(0)).isEqualTo("node        #3, which signs, at http://localhost:9944");
 
@@ -37,7 +37,7 @@ class StatusTextTest {
     }
 
     @Test
-    void eachValidatorIsConnectedOrNotAndVotesOrNot() {
+    void connectionAndVotingAreShownSeparatelyForEachValidator() {
         ObjectNode alice = member(0, "alice").put("power", 100);
         alice.putObject("lastVote").put("kind", "notarize").put("view", 21).put("agoMillis", 70);
         validators
@@ -85,7 +85,7 @@ class StatusTextTest {
     }
 
     @Test
-    void aStoppedNodeAndAValidatorWithoutItsKeyAreNoFollowers() {
+    void stoppedNodeAndValidatorWithoutItsKeyAreNotShownAsFullNodes() {
         health.put("signing", "STOPPED");
         assertThat(lines().get(0)).isEqualTo("node        a stopped node at http://localhost:9944");
 
@@ -119,7 +119,7 @@ class StatusTextTest {
     }
 
     @Test
-    void theVersionIsTheNodesAndNotTheCommands() {
+    void statusShowsTheVersionOfTheNodeNotOfTheCommand() {
         health.put("version", "0.0.7").put("commit", "04d68e57a1");
 
         assertThat(lines()).contains("version     0.0.7+04d68e57a1");

@@ -44,7 +44,7 @@ class TopCommandTest {
     }
 
     @Test
-    void itTellsConnectedFromVoting() throws IOException {
+    void connectedAndVotingAreShownSeparately() throws IOException {
         List<String> lines = TopCommand.lines("http://node", at(12, 30), Optional.of(at(10, 20)));
         assertThat(lines)
                 .containsExactly(
@@ -60,7 +60,7 @@ class TopCommandTest {
     }
 
     @Test
-    void sizesAreShort() {
+    void byteCountsAreAbbreviated() {
         assertThat(List.of(0L, 999L, 1_000L, 999_949L, 999_950L, 12_345_678L, Long.MAX_VALUE))
                 .extracting(PeersCommand::bytes)
                 .containsExactly("0 B", "999 B", "1.0 kB", "999.9 kB", "1.0 MB", "12.3 MB", "9.2 EB");

@@ -148,7 +148,7 @@ class RestartCommandTest {
     }
 
     @Test
-    void aSurvivorWithALaterBlockRefuses() {
+    void restartIsRefusedIfTheLocalNodeHasALaterBlock() {
         String apply = "restart apply --old-chain @old.json --chain @early.json --base-path @refused";
 
         assertThat(fail(apply + " --in @early --old-base-path @old")).contains("would undo");

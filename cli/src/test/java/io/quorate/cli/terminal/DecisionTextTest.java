@@ -41,7 +41,7 @@ class DecisionTextTest {
     }
 
     @Test
-    void aValueCannotLookLikeTwo() {
+    void valueWithSeparatorsCannotBeMistakenForTwoValues() {
         decision.putArray("tally").addObject().put("value", "no 5, yes").put("weight", 2);
         assertThat(lines()).contains("tally      \"no 5, yes\" 2");
     }

@@ -39,7 +39,7 @@ class VectorsTest {
     private final Vectors vectors = new Vectors();
 
     @Test
-    void receiptsAndPoliciesHaveTheirVerdicts() {
+    void receiptAndPolicyVectorsGiveTheExpectedVerdicts() {
         for (String file : List.of("receipts", "policies")) {
             List<String> wrong = new ArrayList<>();
             for (ObjectNode vector : Vectors.cases(file)) {
@@ -65,7 +65,7 @@ class VectorsTest {
     }
 
     @Test
-    void signaturesHaveTheirVerdictsAndSeedsTheirKeys() {
+    void signatureVectorsGiveTheExpectedVerdictsAndKeys() {
         for (JsonNode vector : Vectors.cases("signatures")) {
             SignatureScheme scheme =
                     SignatureSchemes.byId(Vectors.text(vector, "scheme")).orElseThrow();
@@ -86,7 +86,7 @@ class VectorsTest {
     }
 
     @Test
-    void transactionsHaveTheirVerdictsAndIds() {
+    void transactionVectorsGiveTheExpectedVerdictsAndIds() {
         for (JsonNode vector : Vectors.cases("transactions")) {
             byte[] bytes = Vectors.bytes(vector, "transaction");
             Optional<String> failed = failedCheck(vectors.genesis(Vectors.text(vector, "genesis")), bytes);

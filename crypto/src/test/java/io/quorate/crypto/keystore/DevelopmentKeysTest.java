@@ -65,7 +65,7 @@ class DevelopmentKeysTest {
     }
 
     @Test
-    void longerSeedsGoOnWithMoreHashes() {
+    void longSeedsAreExtendedWithFurtherHashes() {
         SignatureScheme falcon = SignatureSchemes.byId("falcon-1024-round3").orElseThrow();
         byte[] second = Sha256.hash("quorate development key: bob validator 2".getBytes(StandardCharsets.US_ASCII))
                 .toBytes();

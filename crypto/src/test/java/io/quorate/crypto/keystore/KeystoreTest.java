@@ -327,7 +327,7 @@ class KeystoreTest {
     }
 
     @Test
-    void whatEditorsAddToAPassphraseDoesNotCount() {
+    void byteOrderMarkAndLineEndingOfAPassphraseAreIgnored() {
         keystore.store("consensus", KEY, passphrase("abc\n"));
 
         assertThat(keystore.load("consensus", passphrase("abc"))).contains(KEY);

@@ -159,7 +159,7 @@ class SocketConnectionTest {
 
     /** Here each task takes a second. */
     @Test
-    void aClientPaysForItsAnswers() {
+    void responsesAreChargedToTheClient() {
         AtomicLong cpu = new AtomicLong();
         Rate time = new Rate(
                 Resource.HTTP_TIME.limit(),
@@ -178,7 +178,7 @@ class SocketConnectionTest {
     }
 
     @Test
-    void aClientMayPingOftenButNotWithoutEnd() {
+    void pingsOfAClientAreRateLimited() {
         Peer peer = new Peer(true);
         for (int i = 0; i < 60; i++) {
             peer.channel.writeInbound(new PingWebSocketFrame(), new PingWebSocketFrame());

@@ -35,7 +35,7 @@ class AcceptLimitTest {
     }
 
     @Test
-    void socketsOverTheLimitAreClosedUntilAnotherOneIs() {
+    void socketsOverTheLimitAreRefusedUntilAnotherOneCloses() {
         EmbeddedChannel first = connect(UNKNOWN);
         EmbeddedChannel second = connect(UNKNOWN);
         var unused = first.close();
@@ -65,7 +65,7 @@ class AcceptLimitTest {
     }
 
     @Test
-    void aHostThatConnectsWithoutEndIsHeldToTheRateAndKeepsNobodyElseOut() {
+    void connectionFloodFromOneHostIsRateLimitedAndDoesNotBlockOthers() {
         assertThat(accepted(UNKNOWN, 2_500)).isEqualTo(2_001);
         assertThat(accepted(ResourceScope.handshake(Origin.named("charlie")), 10))
                 .isEqualTo(10);

@@ -98,7 +98,7 @@ class CapacityTest {
     }
 
     @Test
-    void theOperatorHasATenthWhateverThePublicDoes() {
+    void aTenthOfTheCapacityIsReservedForTheOperator() {
         slots = new Capacity(Limit.ofCallers(20));
         IntStream.range(0, 20).forEach(i -> busy("network " + i, "public"));
 
@@ -177,7 +177,7 @@ class CapacityTest {
     }
 
     @Test
-    void aClosedLeaseCannotTakeOrGive() {
+    void closedLeaseCannotAcquireOrRelease() {
         Lease first = busy("a", "a0");
         busy("a", "a1");
 
@@ -203,7 +203,7 @@ class CapacityTest {
     }
 
     @Test
-    void whateverHappensTheSumIsThatOfTheLeasesAndWithinTheLimit() {
+    void usageEqualsTheSumOfLeasesAndStaysWithinTheLimitUnderRandomOperations() {
         long seed = 45;
         Random random = new Random(seed);
         Capacity bytes = new Capacity(Limit.ofCallers(1_000));

@@ -61,7 +61,7 @@ class FairQueueTest {
 
     /** Keys cost nothing, so a peer may send each of its tasks under a new one. */
     @Test
-    void everNewSiblingsDoNotKeepAScopeWaiting() {
+    void streamOfNewScopesDoesNotStarveAnExistingScope() {
         add(BOB, "bob", 10, 100);
         List<String> ran = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
@@ -84,7 +84,7 @@ class FairQueueTest {
     }
 
     @Test
-    void aMemberHasOneTurnHoweverManyNodesItHasAndItsValidatorEverySecondOfThese() {
+    void memberGetsOneShareOfTurnsAndItsValidatorHalfOfThatShare() {
         IntStream.range(0, 50).forEach(i -> add(ResourceScope.nodesOf("eve").connection("" + i), "node", 1, 10));
         add(ResourceScope.validatorOf("eve").connection("v"), "validator", 1, 100);
         add(ResourceScope.validatorOf("bob").connection("v"), "bob", 1, 100);

@@ -48,7 +48,7 @@ class RateTest {
 
     /** A fixed sum takes the place of a controller that shrinks the shares when blocks are late. */
     @Test
-    void thePublicGetsLessThanOneAndAHalfCoresFromEverNewAddresses() {
+    void publicCallersStayUnderOneAndAHalfCoresDespiteChangingAddresses() {
         double seconds = Stream.of(Resource.values())
                 .filter(resource -> resource.label().endsWith("_time"))
                 .mapToDouble(resource -> sum(greedy(tree.rate(resource), step -> List.of(host("network " + step, 0)))))
@@ -118,7 +118,7 @@ class RateTest {
     }
 
     @Test
-    void aQuietTimeSavesOneBurstOnly() {
+    void idleTimeAccumulatesAtMostOneBurst() {
         time.pass(Duration.ofDays(1));
         Rate bytes = tree.rate(Resource.TRANSACTION_BYTES);
 
@@ -152,7 +152,7 @@ class RateTest {
     }
 
     @Test
-    void everNewScopesTakeBoundedMemoryAndOnlyWhileInDebt() {
+    void scopesUseBoundedMemoryAndAreForgottenOnceOutOfDebt() {
         for (int i = 0; i < 3 * Rate.MAX_ACCOUNTS; i++) {
             calls.charge(host("network " + i, 0), 1_000_000);
         }

@@ -63,7 +63,7 @@ class DialerTest {
     }
 
     @Test
-    void madeUpRecordsDoNotHastenTheNextDials() {
+    void forgedPeerRecordsDoNotSpeedUpDialing() {
         DefaultEventLoop loop = new DefaultEventLoop();
         try {
             Duration hour = Duration.ofHours(1);

@@ -194,7 +194,7 @@ class HostilePeerTest {
 
     /** Each connection is read once after each pause, so many of them would multiply the share. */
     @Test
-    void aSenderThatPausesCannotKeepWithinItsShareIsDisconnectedWithoutAFault() throws IOException {
+    void senderThatThrottlingCannotContainIsDisconnectedWithoutAFault() throws IOException {
         try (TestPeer alice = TestPeer.start(1);
                 RawPeer peer = new RawPeer(10, alice.socket()).handshake()) {
             PeerId id = alice.await(Event.Connected.class, any -> true).peer();

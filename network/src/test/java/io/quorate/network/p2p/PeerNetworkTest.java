@@ -71,7 +71,7 @@ class PeerNetworkTest {
     }
 
     @Test
-    void aQuestionForPeersIsAnswered() throws IOException {
+    void peerLookupIsAnswered() throws IOException {
         try (TestPeer alice = TestPeer.start(1, config -> config.withTimes(NetworkConfig.Times.defaults()));
                 RawPeer asker = new RawPeer(9, alice.socket()).handshake()) {
             awaitRecords(asker); // every connection begins with some

@@ -40,7 +40,7 @@ class ConsensusKeyringTest {
     }
 
     @Test
-    void theSetNamesTheKeyThatVotes() {
+    void validatorSetDeterminesTheActiveKey() {
         ConsensusKeyring keyring = open();
         PublicKey first = keyring.active().orElseThrow();
 

@@ -242,7 +242,7 @@ class NodeConfigTest {
     }
 
     @Test
-    void rpcBeyondLoopbackNeedsTlsOrTheWordThatAProxyProvidesIt() {
+    void externalRpcRequiresTlsOrTheBehindProxyOption() {
         for (String isPublic : List.of("true", "false")) {
             assertThatThrownBy(() -> config(Map.of("rpc-external", "true", "rpc-public", isPublic)))
                     .hasMessageContainingAll("--rpc-external", "--rpc-tls-cert", "--rpc-behind-proxy");

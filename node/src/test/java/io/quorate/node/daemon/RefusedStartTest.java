@@ -65,13 +65,13 @@ class RefusedStartTest {
         "trusted, 1:1111111111111111111111111111111111111111111111111111111111111111, followed a fork",
         "listen-addr, 192.0.2.1, cannot listen"
     })
-    void forASetting(String name, String value, String reason) throws IOException {
+    void refusedStartForAWrongSettingChangesNoFile(String name, String value, String reason) throws IOException {
         assertRefused(Map.of(name, value), reason);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"port", "rpc-port", "prometheus-port"})
-    void forATakenPort(String name) throws IOException {
+    void refusedStartForATakenPortChangesNoFile(String name) throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertRefused(
                     Map.of(name, String.valueOf(taken.getLocalPort())), "is in use: choose another with --" + name);
@@ -87,7 +87,7 @@ class RefusedStartTest {
         "keystore/operator.json, key file",
         "tokens/ci.json, token file"
     })
-    void forADamagedFile(String name, String reason) throws IOException {
+    void refusedStartForADamagedFileChangesNoFile(String name, String reason) throws IOException {
         Files.createDirectories(base().resolve("tokens"));
         Files.writeString(base().resolve(name), "damaged");
         assertRefused(Map.of(), reason);
@@ -95,7 +95,7 @@ class RefusedStartTest {
 
     @ParameterizedTest
     @CsvSource({"format, file is missing", "journal.id, is missing", "db/CURRENT, no file CURRENT"})
-    void forAMissingFile(String name, String reason) throws IOException {
+    void refusedStartForAMissingFileChangesNoFile(String name, String reason) throws IOException {
         Files.delete(base().resolve(name));
         assertRefused(Map.of(), reason);
     }
@@ -103,7 +103,7 @@ class RefusedStartTest {
     /** Recovery would delete the log, with the blocks behind the damage. */
     @ParameterizedTest
     @CsvSource({"[0-9]+.log", "MANIFEST.*"})
-    void forAFlippedBitInTheDatabase(String names) throws IOException {
+    void refusedStartForAFlippedBitInTheDatabaseChangesNoFile(String names) throws IOException {
         for (Path file : FileTrees.below(directory.resolve("outside/db"))) {
             if (String.valueOf(file.getFileName()).matches(names) && Files.size(file) > 0) {
                 byte[] bytes = Files.readAllBytes(file);
@@ -116,7 +116,7 @@ class RefusedStartTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HARD", "SYMBOLIC", "DANGLING"})
-    void forALinkInPlaceOfAFileThatItWrites(Links links) throws IOException {
+    void refusedStartForALinkInPlaceOfAWrittenFileChangesNoFile(Links links) throws IOException {
         for (String name : FileTrees.WRITTEN) {
             links.plant(base().resolve(name), directory.resolve("outside/key"));
             assertRefused(Map.of(), name + " is a " + (links == Links.HARD ? "hard" : "symbolic") + " link");
@@ -126,7 +126,7 @@ class RefusedStartTest {
     }
 
     @Test
-    void butItStartsWithDirectoriesOnOtherVolumes() {
+    void nodeStartsWithDirectoriesLinkedToOtherVolumes() {
         try (ClusterNode node = new ClusterNode(config(Map.of()))) {
             assertThat(node.head().height()).isEqualTo(new Height(2));
         }

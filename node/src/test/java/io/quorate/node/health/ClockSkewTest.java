@@ -100,7 +100,7 @@ class ClockSkewTest {
     }
 
     @Test
-    void theOthersNameAFastClock() {
+    void otherNodesReportAValidatorWithAFastClock() {
         for (int self = 0; self < 3; self++) {
             HealthFixture clocks = seenBy(self, 0, 0, 0, 5);
 
@@ -127,7 +127,7 @@ class ClockSkewTest {
     }
 
     @Test
-    void halfOfTheClocksAreNoMajority() {
+    void noClockIsReportedWhenTheClocksSplitInHalves() {
         HealthFixture clocks = seenBy(0, 0, 5, 0, 5);
 
         assertThat(wrong(clocks)).containsOnlyKeys("bob", "dave");
@@ -135,7 +135,7 @@ class ClockSkewTest {
     }
 
     @Test
-    void equalClocksAreRight() {
+    void noSkewIsReportedWhenAllClocksAgree() {
         HealthFixture clocks = seenBy(1, 0, 0, 0, 0);
 
         assertThat(wrong(clocks)).isEmpty();
@@ -158,7 +158,7 @@ class ClockSkewTest {
 
     /** A node that starts or was paused reads old proposals. */
     @Test
-    void blocksThatWaitedInAQueueMakeNoClockSlow() {
+    void queueingDelayIsNotMistakenForASlowClock() {
         long read = BEGIN + 42_000;
         HealthFixture clocks = node(VotingKeys.of(), () -> read);
         for (int view = 0; view < 40; view++) {
@@ -181,7 +181,7 @@ class ClockSkewTest {
     }
 
     @Test
-    void aLeaderThatNamesAnotherProposerMeasuresNobody() {
+    void blockWithAFalseProposerIsIgnoredForClockSkew() {
         HealthFixture clocks = seenBy(0, 0, 0, 0, 0);
 
         for (int view = 0; view < 10; view++) {
@@ -193,7 +193,7 @@ class ClockSkewTest {
     }
 
     @Test
-    void aBlockFromTheEndOfTimeOverflowsNothing() {
+    void maxTimestampDoesNotOverflowClockSkew() {
         HealthFixture clocks = seenBy(0, 0, 0, 0, 0);
         parentTime = Long.MAX_VALUE;
 

@@ -279,7 +279,7 @@ class HealthMonitorTest {
     }
 
     @Test
-    void noUntrustedPeerCanAdviseTheLastSurvivorToGiveUpItsBlocks() {
+    void untrustedPeerCannotTriggerAdviceToDiscardHistory() {
         assertThat(reasonAmong(7, peerAt(900, Optional.empty()))).startsWith("no block finalized");
     }
 
@@ -293,7 +293,7 @@ class HealthMonitorTest {
     }
 
     @Test
-    void aPeerFromWhichNothingComesIsNamedAsSilent() {
+    void peerThatSendsNothingIsReportedAsSilent() {
         PeerSummary cut = new PeerSummary(
                 new PeerId("12D3"),
                 "somewhere",
@@ -407,7 +407,7 @@ class HealthMonitorTest {
     }
 
     @Test
-    void aByzantineValidatorWithManyConnectionsHasOneVoice() {
+    void byzantineValidatorWithManyConnectionsCountsOnce() {
         PeerSummary byzantine = peerAt(900, Optional.of("dave"));
 
         assertThat(reasonAmong(7, peerAt(7, Optional.of("bob")), byzantine, byzantine, byzantine))
@@ -415,7 +415,7 @@ class HealthMonitorTest {
     }
 
     @Test
-    void aHaltIsOverAsSoonAsSomebodyAsksAfterANewBlock() {
+    void healthQueryAfterANewBlockNoLongerReportsAHalt() {
         assertThat(reasonAmong(7)).startsWith("no block finalized");
 
         health = node.check(at(7, VOTES, Optional.empty()), List.of());
@@ -425,7 +425,7 @@ class HealthMonitorTest {
     }
 
     @Test
-    void aValidatorIsNoLongerCalledAbsentAsSoonAsSomebodyAsksAfterItsReturn() {
+    void healthQueryAfterAValidatorReturnsNoLongerReportsItAsAbsent() {
         assertThat(reasonAmong(7)).endsWith("not connected: bob, charlie, dave");
 
         health = node.check(at(7, VOTES, Optional.empty()), List.of(peerAt(7, Optional.of("bob"))));
@@ -441,7 +441,7 @@ class HealthMonitorTest {
     }
 
     @Test
-    void aBlockIsOutdatedByItsAgeOrByStayingTheNewest() {
+    void headIsStaleIfItIsOldOrHasNotAdvanced() {
         ReplicaSnapshot snapshot = at(5, VOTES, Optional.empty());
         health = node.check(snapshot, List.of());
         ageMillis = 10_000;

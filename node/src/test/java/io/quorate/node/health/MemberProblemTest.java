@@ -31,7 +31,7 @@ class MemberProblemTest {
     }
 
     @Test
-    void onlyTheOwnerKeyOfTheValidatorsOwnMemberSatisfiesIt() {
+    void ownerSettingMustNameTheOwnerKeyOfTheValidatorsMember() {
         PublicKey other = TestFounders.key("b", Role.OWNER).publicKey();
 
         assertThat(find("a").orElseThrow().problem()).contains("member a, whose owner key " + OWNER);

@@ -67,7 +67,7 @@ class MissingKeyTest {
     }
 
     @Test
-    void aNodeThatIsNotMeantToVoteLacksNoKey() {
+    void fullNodeReportsNoMissingKey() {
         assertThat(verdict(holding(VotingKeys.of()), 6, true)).isNotEqualTo(NodeSigning.WRONG_KEY);
     }
 }

@@ -152,7 +152,7 @@ class RecentObserverTest {
     }
 
     @Test
-    void anUncountedVoteIsALastVoteButNoArrival() {
+    void uncountedVoteUpdatesTheLastVoteButRecordsNoArrival() {
         observer.entered(Round.of(1, 5), validator(0), Optional.empty());
         observer.heard(new Vote(Subject.nullify(Round.of(1, 5)), validator(2), SIGNATURE));
         advance(10);

@@ -23,7 +23,7 @@ class SignerHealthTest {
     }
 
     @Test
-    void itDoesNotWhileALocalKeyVotes() {
+    void absentSignerDoesNotFailTheHealthCheckWhileALocalKeyVotes() {
         assertThat(withAbsentSigner(
                                 VotingKeys.of(DevelopmentKeys.ALICE.consensus().signer()))
                         .signing()

@@ -88,7 +88,7 @@ class ValidatorActivityTest {
 
     /** The votes of a halted chain are old, those of its living validators too. */
     @Test
-    void whoVotedInTheLastViewOfAHaltedChainIsNotSilent() {
+    void validatorThatVotedInTheLastViewOfAHaltedChainIsNotSilent() {
         vote(Round.of(1, 1), 0, 1, 2, 3);
         pass(Duration.ofSeconds(1));
         vote(Round.of(1, 2), 0, 1);
@@ -111,7 +111,7 @@ class ValidatorActivityTest {
     }
 
     @Test
-    void inViewsOfHalfAMinuteALateVoteIsNoSilence() {
+    void lateVoteInASlowViewDoesNotCountAsSilence() {
         vote(Round.of(1, 1), 0, 1, 2, 3);
         pass(Duration.ofSeconds(30));
         vote(Round.of(1, 2), 0, 1, 2);

@@ -14,7 +14,7 @@ class SharedReadingTest {
     private int reading;
 
     @Test
-    void requestsShareTheNextReadingButNeverAnOlderOne() {
+    void concurrentScrapesShareTheNextReadingAndNeverGetAnOlderOne() {
         SharedReading<String> shared = new SharedReading<>(tasks::add, () -> "reading " + ++reading);
         List<CompletableFuture<String>> first = new ArrayList<>();
         for (int i = 0; i < 40; i++) {

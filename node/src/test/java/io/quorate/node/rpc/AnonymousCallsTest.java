@@ -63,7 +63,7 @@ class AnonymousCallsTest {
     }
 
     @Test
-    void aSubmittedTransactionIsAwaitedBeforeTheThreadThatAnswersAllBatchesGetsToIt() {
+    void waitForFinalityStartsAtSubmissionNotOnTheBatchThread() {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()))) {
             Transaction pending = transaction(rpc, 0);

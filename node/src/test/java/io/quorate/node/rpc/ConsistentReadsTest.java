@@ -136,7 +136,7 @@ class ConsistentReadsTest {
     }
 
     @Test
-    void aHeightThatDoesNotComeIsRefused() {
+    void readIsRefusedIfItsMinHeightIsNotReachedInTime() {
         serve(Duration.ofMillis(1));
         assertThat(at(call("kv.get", "{'key':'k','minHeight':9}"), "/error/message"))
                 .contains("has not reached block 9");
@@ -196,7 +196,7 @@ class ConsistentReadsTest {
     }
 
     @Test
-    void aNodeWhoseKeyIsNoMembersSaysWhyItServesNoLinearizableRead() {
+    void nodeWithoutAMemberKeyExplainsWhyItRefusesLinearizableReads() {
         node.behave(transaction -> new FakeNode.Fate.Rejected(new Rejection("UNKNOWN_SENDER", "no member's key")));
 
         assertThat(at(call("kv.get", "['k',0,'linearizable']"), "/error/message"))

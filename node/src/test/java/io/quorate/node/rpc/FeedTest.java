@@ -192,7 +192,7 @@ class FeedTest {
     }
 
     @Test
-    void aSubscriberDeepInDebtWaitsEvenForTheNewestBlock() throws InterruptedException {
+    void subscriberFarOverItsBudgetWaitsEvenForTheNewestBlock() throws InterruptedException {
         AtomicLong nanos = new AtomicLong();
         Rate budget =
                 new Rate(Resource.SUBSCRIPTION_TIME.limit(), new Clocks(InstantSource.system(), nanos::get, () -> 0));

@@ -34,7 +34,7 @@ class WorkersTest {
     }
 
     @Test
-    void onlySoManyCallsWaitForTheDebtOfThePublicAndNoneDelaysTheOperator() {
+    void throttledPublicCallsAreBoundedAndDoNotDelayTheOperator() {
         rate.charge(EVE, Duration.ofSeconds(10).toNanos());
 
         List<CompletableFuture<String>> calls =
@@ -62,7 +62,7 @@ class WorkersTest {
     }
 
     @Test
-    void aClientPaysForARefusal() {
+    void refusedCallIsChargedToTheClient() {
         workers.close();
 
         workers.run(EVE, () -> {}, () -> time.compute(Duration.ofSeconds(2)));

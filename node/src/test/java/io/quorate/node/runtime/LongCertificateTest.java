@@ -70,7 +70,7 @@ class LongCertificateTest {
             .withModules(Ledger.SPECS);
 
     @Test
-    void itTravelsBetweenVotesIsStoredAndVerifies(@TempDir Path directory) throws IOException {
+    void longCertificateIsInterleavedWithVotesStoredAndVerified(@TempDir Path directory) throws IOException {
         Subject subject = Subject.nullify(Round.of(1, 1));
         BitSet signers = new BitSet();
         signers.set(0, QUORUM);

@@ -20,7 +20,7 @@ class SnapshotScheduleTest {
     }
 
     @Test
-    void thereIsAtMostOneAMinute() {
+    void atMostOneSnapshotIsTakenPerMinute() {
         assertThat(schedule.take(new Height(300))).isTrue();
         time.addAndGet(Duration.ofSeconds(59).toNanos());
         assertThat(schedule.take(new Height(900))).isFalse();

@@ -39,7 +39,7 @@ class StoppedNodeTest {
     }
 
     @Test
-    void itShowsTheChainAndChangesNothing() throws Exception {
+    void stoppedNodeServesTheChainWithoutChangingAnyFile() throws Exception {
         InProcessCluster cluster =
                 InProcessCluster.in(directory).validators("alice").prepare();
         Path base = cluster.basePath("alice");

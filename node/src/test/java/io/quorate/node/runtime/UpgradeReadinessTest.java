@@ -161,7 +161,7 @@ class UpgradeReadinessTest {
     }
 
     @Test
-    void aFullNodeDoesNotSpeakForItsMembersValidator() {
+    void fullNodeDoesNotDeclareReadinessForItsMember() {
         schedule(1);
         readiness.check(state, now, false);
         assertThat(sent).isEmpty();

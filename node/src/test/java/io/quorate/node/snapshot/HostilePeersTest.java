@@ -93,7 +93,7 @@ class HostilePeersTest {
     }
 
     @Test
-    void theOnlyServerOfTheNewestSnapshotCannotHoldTheNodeByAnsweringJustInTime() {
+    void slowServerOfTheNewestSnapshotCannotStallTheDownload() {
         Server slow = node.validator(1);
         slow.reply = ScriptedSync.offering(sample.offer(SnapshotSample.HEIGHT.next()));
         slow.delayTicks = 19;

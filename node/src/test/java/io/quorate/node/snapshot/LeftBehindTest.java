@@ -268,7 +268,7 @@ class LeftBehindTest {
 
     /** On a halted chain, a validator that withholds its own vote is the only one with the next finalization. */
     @Test
-    void validatorsThatAreNoFurtherDoNotConfirmThatABlockIsPruned() {
+    void validatorsThatAreNotAheadDoNotConfirmThatABlockIsPruned() {
         peers.forEach(peer ->
                 peer.reply = new Reply(Height.ZERO, new Height(7), Optional.empty(), Optional.empty(), List.of()));
         peers.get(0).reply =

@@ -183,7 +183,7 @@ class SnapshotServerTest {
     }
 
     @Test
-    void theFirstProvenBlockFromEachMultipleOnIsServedButOneAMinute() {
+    void firstProvenBlockOfEachIntervalIsServedAtMostOncePerMinute() {
         while (height < 10) {
             commit(height, true);
         }

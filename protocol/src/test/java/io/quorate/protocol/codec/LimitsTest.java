@@ -115,7 +115,7 @@ class LimitsTest {
     }
 
     @Test
-    void anAnswerByIdSaysSoOnTheWire() {
+    void responseToARequestByIdIsMarkedOnTheWire() {
         Message answer = new Message.BlockResponse(GoldenTest.BLOCK, Optional.empty(), true);
 
         assertThat(WireCodec.decode(WireCodec.encode(answer))).isEqualTo(answer);

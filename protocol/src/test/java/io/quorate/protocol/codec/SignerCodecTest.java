@@ -58,7 +58,7 @@ class SignerCodecTest {
 
     /** Any other exception would stop the signer. */
     @Test
-    void aChangedCallIsAnotherCallOrAnIllegalArgument() {
+    void mutatedCallDecodesToADifferentCallOrIsRejected() {
         Proposal proposal = samples.proposal();
         for (SignerCall call : List.of(
                 new SignerCall.Open(samples.chain()),

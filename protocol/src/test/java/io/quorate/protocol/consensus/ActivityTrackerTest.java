@@ -30,14 +30,14 @@ class ActivityTrackerTest {
     }
 
     @Test
-    void tenViewsOfSilenceAreNeeded() {
+    void validatorIsSilentOnlyAfterTenViewsWithoutAVote() {
         hearOthers(10);
         assertThat(activity.isSilent(SILENT, new View(10))).isFalse();
         assertThat(activity.isSilent(SILENT, new View(11))).isTrue();
     }
 
     @Test
-    void oneLateMessageIsEnough() {
+    void oneLateMessageKeepsAValidatorActive() {
         hearOthers(20);
         activity.recordActivity(SILENT, new View(15));
 
@@ -63,7 +63,7 @@ class ActivityTrackerTest {
     }
 
     @Test
-    void aLateVoteIsNewsIfItIsFiveViewsNewerThanTheLastCheckedVote() {
+    void lateVoteIsWorthCheckingIfItIsFiveViewsNewerThanTheLastCheckedOne() {
         activity.recordVerifiedVote(SILENT, new View(20), new View(21));
 
         assertThat(activity.isHeartbeatDue(SILENT, new View(24))).isFalse();
@@ -71,7 +71,7 @@ class ActivityTrackerTest {
     }
 
     @Test
-    void aRepeatedOldVoteIsNoNews() {
+    void repeatedOldVoteIsNotWorthChecking() {
         activity.recordVerifiedVote(SILENT, new View(20), new View(21));
         activity.recordVerifiedVote(SILENT, new View(3), new View(40));
 

@@ -100,7 +100,7 @@ class BlockTreeTest {
     }
 
     @Test
-    void aSmallNodeHoldsLess() {
+    void nodeWithLittleMemoryHoldsFewerBlocks() {
         tree = new BlockTree(unused(), MerkleState.empty(), head, BlockMemory.MINIMUM, journaled::add);
         for (int i = 0; i < 50; i++) {
             added(block(12 + i, samples.blockId()));

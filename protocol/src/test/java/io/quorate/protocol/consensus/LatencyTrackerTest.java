@@ -105,7 +105,7 @@ class LatencyTrackerTest {
     }
 
     @Test
-    void hastenedTimersMeasureFromTheirEarlierStart() {
+    void timersThatStartedEarlyMeasureFromThatStart() {
         view++;
         latency.begin(
                 new View(view), new TimeoutPolicy(DELTA).timeouts(new View(1), View.ZERO), new BlockTime(now + 1_000));

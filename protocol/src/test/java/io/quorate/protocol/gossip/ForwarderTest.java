@@ -116,7 +116,7 @@ class ForwarderTest {
     }
 
     @Test
-    void whatHasLeftTheMempoolIsNotSent() {
+    void transactionRemovedFromTheMempoolIsNotForwarded() {
         saturate().forEach(transaction -> settled.add(transaction.id()));
         network.sent.clear();
 

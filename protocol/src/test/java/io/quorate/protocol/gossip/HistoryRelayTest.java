@@ -22,7 +22,7 @@ class HistoryRelayTest {
     private final HistoryRelay relay = new HistoryRelay(new Peers(), new RecordingNetwork());
 
     @Test
-    void replayedQuestionsOfAnEarlierProcessDoNotUseUpTheTurnOfTheNewOne() {
+    void replayedHistoryRequestsOfAnEarlierProcessDoNotUseUpTheQuotaOfTheNewOne() {
         assertThat(takes("untrusted", 1_000)).isTrue();
 
         assertThat(takes("validator", 2_000)).isTrue();

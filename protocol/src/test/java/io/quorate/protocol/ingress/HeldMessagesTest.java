@@ -52,7 +52,7 @@ class HeldMessagesTest {
     }
 
     @Test
-    void theSameHoldsForTheLimitInBytes() {
+    void peerThatExceedsTheByteLimitEvictsItsOwnMessages() {
         add(CHARLIE, 10, 500);
         add(BOB, 100, 2 << 20);
 

@@ -115,7 +115,7 @@ class TransactionAdmissionTest {
     }
 
     @Test
-    void whatTheStateRefusesIsNeitherVerifiedNorAFault() {
+    void transactionThatTheStateRefusesIsNeitherVerifiedNorAFault() {
         refused = NO;
 
         assertThat(admission.admit(List.of(forged()), BlockTime.EPOCH, meter)).isInstanceOf(Verdict.Accepted.class);
@@ -125,7 +125,7 @@ class TransactionAdmissionTest {
     }
 
     @Test
-    void aSignerWithoutTimeLeftGetsNothingNewChecked() {
+    void signerOverItsCpuShareGetsNoNewTransactionsChecked() {
         hasTimeLeft = false;
         assertThat(isAdmitted(signed())).isFalse();
         assertThat(decoded).isZero();

@@ -165,7 +165,7 @@ class MemberSharesTest {
     }
 
     @Test
-    void aBacklogIsAheadOnlyOfTheKeyThatCausedIt() {
+    void backlogDelaysOnlyTheKeyThatCausedIt() {
         add(900, stolen, ACME);
 
         Backlog backlog = mempool.backlog();

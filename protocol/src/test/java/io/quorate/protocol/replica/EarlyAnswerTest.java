@@ -43,7 +43,7 @@ class EarlyAnswerTest {
     }
 
     @Test
-    void soDoesTheNextStatus() {
+    void theNextStatusSyncsTheFinalization() {
         decide(block);
         solo.fire(Timer.Tick.class).fire(Timer.Tick.class);
 

@@ -110,7 +110,7 @@ class HostileInputTest {
     }
 
     @Test
-    void theAnswerToAnEarlierProcessIsNoFalseClaim() {
+    void responseToARequestFromBeforeARestartIsNotAFault() {
         solo.start().status(1, round(9), 5, round(5));
         solo.fire(Timer.Tick.class);
         solo.from(1, new Message.BlockResponse(chain.block(chain.root, 2, 2_000), Optional.empty(), true));

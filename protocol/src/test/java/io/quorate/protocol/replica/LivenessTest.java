@@ -279,7 +279,7 @@ class LivenessTest {
     /** Peers of later epochs offer no other finalization than those that come with blocks. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aReplicaCatchesUpOnMoreBlocksWithoutAFinalizationThanItLetsWait(boolean knowsAFarFinalization) {
+    void replicaCatchesUpOnAnUncertifiedRunLongerThanItsWaitingLimit(boolean knowsAFarFinalization) {
         Solo ahead = new Solo(chain, 1).start();
         List<Block> blocks = new ArrayList<>(List.of(chain.root));
         for (int view = 1; view <= 300; view++) {
@@ -336,7 +336,7 @@ class LivenessTest {
     }
 
     @Test
-    void aBlockFromTheFutureIsNotarizedOnceItIsRipe() {
+    void blockWithAFutureTimestampIsNotarizedOnceThatTimeIsNear() {
         solo.start();
         Block late = chain.block(chain.root, 1, solo.clock.millis() + 2_100);
         solo.propose(late, 1, 0);

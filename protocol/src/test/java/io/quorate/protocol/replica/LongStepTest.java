@@ -80,7 +80,7 @@ class LongStepTest {
 
     /** Otherwise the certificates of the next epoch, which follow in the journal, would be dropped. */
     @Test
-    void aStartTakesAllFinalBlocksBackFromTheJournal() {
+    void startupRestoresAllFinalBlocksFromTheJournal() {
         TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
         Solo solo = new Solo(chain, 0, 10_000).start();
         Block parent = chain.root;

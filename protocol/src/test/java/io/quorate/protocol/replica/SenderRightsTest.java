@@ -176,7 +176,7 @@ class SenderRightsTest {
     }
 
     @Test
-    void atItsDiskReserveANodeAdmitsOnlyWhatTakesALane() {
+    void nodeAtItsDiskReserveAdmitsOnlyTransactionsOfTheReservedLane() {
         Solo solo = replica(follower).start();
         TransactionFilter filter = new TransactionFilter(solo.application, solo.store, () -> true);
         Evidence evidence = Evidence.of(

@@ -174,7 +174,7 @@ class StartupTest {
     }
 
     @Test
-    void aVoteForABlockNewerThanThisProcessProvesAnotherNodeWithItsKey() {
+    void ownKeysVoteForABlockNewerThanThisProcessRevealsADuplicateNode() {
         Solo solo = asking();
         solo.othersAnswer = true;
         solo.restart();
@@ -341,7 +341,7 @@ class StartupTest {
      * signs.
      */
     @Test
-    void aSilencedNodeSilencesNobody() {
+    void silencedNodeAnswersNoHistoryRequestForItsOwnKey() {
         Solo solo = new Solo(chain, 0);
         solo.journal.append(new SigningJournal.Entry.Silenced(round(1).epoch()));
         solo.journal.sync();

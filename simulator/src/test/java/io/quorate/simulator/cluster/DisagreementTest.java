@@ -193,7 +193,7 @@ class DisagreementTest {
     }
 
     @Test
-    void isolationOnlyDelays() {
+    void isolatedMembersTransactionsAreDelayedButNotDropped() {
         start(1, 4);
         TransactionId call = submit(member(0).operator(), CALL);
         awaitIsolation(FIRST_MEMBER);

@@ -122,7 +122,7 @@ class ExplorerTest {
 
     /** docs/spec/consensus.md, What remains possible. */
     @Test
-    void aVoteThatNobodyTellsOfMayBeContradicted() {
+    void lostVoteThatNoPeerReportsMayBeContradicted() {
         ExplorerBounds untold = ExplorerBounds.views(1).byzantine(2, 1).crash(DISK_LOST_UNTOLD);
         Explorer explorer = new Explorer(untold, new Explorer.SearchLimits(50_000, Long.MAX_VALUE), AUDITED);
 

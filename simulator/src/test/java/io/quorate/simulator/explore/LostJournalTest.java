@@ -30,7 +30,7 @@ class LostJournalTest {
 
     /** See docs/spec/consensus.md, What remains possible. The cases are searched, since they depend on the order of leaders. */
     @Test
-    void itMayContradictAVoteThatOnlyOthersGot() {
+    void validatorMayContradictAVoteThatOnlyUnreachableValidatorsGot() {
         assertThat(occurs(Outcome.CONTRADICTED_LATE, choice -> choice.hearers() == 1 << choice.late()))
                 .isTrue();
         assertThat(occurs(Outcome.CONTRADICTED_UNHEARD, choice -> choice.hearers() == 0))
@@ -46,7 +46,7 @@ class LostJournalTest {
 
     /** Shows that the exploration can find the fault. */
     @Test
-    void withoutTheRuleItDoes() {
+    void withoutTheLostJournalRuleAValidatorContradictsItsVote() {
         assertThat(explore(sample().limit(SAMPLE / 4), false)).containsKey(Outcome.CONTRADICTED_TOLD);
     }
 

@@ -291,7 +291,7 @@ class PlantedBugsTest {
     @ParameterizedTest
     @CsvSource({"CHECKPOINT_AHEAD_OF_BLOCKS", "LOG_CUT_WITHOUT_CHECKPOINT", "TREE_NOT_RECOVERED"})
     @Tag("full")
-    void aStateThatDoesNotComeBackIsCaught(PlantedBug bug) {
+    void stateThatDiffersAfterARestartIsCaught(PlantedBug bug) {
         List<Fault> faults = new ArrayList<>(List.of(new Fault.Checkpoints(0, 1)));
         for (int crash = 0; crash < 60; crash++) {
             faults.add(new Fault.Crash(200 + 150L * crash, crash % 4, crash, true, 10));

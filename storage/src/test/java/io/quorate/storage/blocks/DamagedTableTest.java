@@ -148,7 +148,7 @@ class DamagedTableTest {
 
     /** A link to itself stands for a missing permission, which root would ignore. */
     @Test
-    void aTableThatTheSystemDoesNotOpenIsNoReasonToReplaceTheDatabase() throws Exception {
+    void ioErrorOnOpeningATableIsNotReportedAsCorruption() throws Exception {
         try (BasePath base = BasePath.open(directory)) {
             Path table = writeHistory(base, Column.BLOCKS);
             Files.delete(table);

@@ -227,7 +227,7 @@ class PeerBookTest {
 
     /** Otherwise invented records would spread through the network. */
     @Test
-    void peersKnownOnlyByHearsayAreNotSentToOthers() {
+    void peersThatWereNeverReachedAreNotSharedWithOthers() {
         PeerRecord hearsay = record(3, 1, "192.0.2.3");
         PeerRecord itself = record(2, 1, "192.0.2.2");
         peerExchange.receive(
@@ -238,7 +238,7 @@ class PeerBookTest {
     }
 
     @Test
-    void aQuestionIsAnsweredWithTheNearestPeersWhileItsAskerHasCredit() {
+    void lookupReturnsTheNearestPeersUntilTheRateLimitIsReached() {
         PeerRecord hearsay = record(3, 1, "192.0.2.3");
         receive(2, hearsay);
         for (int i = 10; i < 60; i++) {
@@ -409,7 +409,7 @@ class PeerBookTest {
     }
 
     @Test
-    void theLocalNetworkRepeatsRecordsForFreeAndReplacesNoneOfAValidator() {
+    void repeatedMdnsRecordsAreNotChargedAndNeverReplaceAValidatorsRecord() {
         PeerRecord proven = validatorRecord(5, 1, "192.0.2.5");
         book.learn(proven, THERE);
         for (int i = 0; i < 1_000; i++) {

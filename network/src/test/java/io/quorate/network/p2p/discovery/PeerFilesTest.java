@@ -112,7 +112,7 @@ class PeerFilesTest {
     }
 
     @Test
-    void aBanFromAWrongClockEnds() {
+    void banStoredWithAWrongClockStillExpires() {
         clock.advance(Duration.ofDays(3_650));
         try (Run first = new Run()) {
             first.reputation.ban(BOB, Duration.ofMinutes(1));

@@ -64,7 +64,7 @@ class SubscriberTest {
 
     /** Thousands of batches may wait, and each can begin and end 99 subscriptions. That took 230 MB. */
     @Test
-    void aMessageThatWaitsKeepsNoSubscriptionThatHasEnded() {
+    void queuedMessageDoesNotRetainAnEndedSubscription() {
         Subscriber.Message waiting = message();
         WeakReference<Subscription> ended = new WeakReference<>(subscribe(waiting));
         assertThat(subscriber.remove("1").isPresent()).isTrue();

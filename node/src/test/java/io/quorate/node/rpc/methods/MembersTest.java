@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class MembersTest {
     @Test
-    void aValidatorIsKnownByItsKeyOfGenesisWhateverTheSetHasNow() {
+    void validatorIsIdentifiedByItsGenesisKeyRegardlessOfTheCurrentSet() {
         SetMembers members = new SetMembers(
                 new ValidatorNames(Chains.load("local4"), epoch -> Optional.empty(), () -> key -> Optional.empty()));
         NamedValidator bob = new NamedValidator(new ValidatorIndex(7), Optional.of("bob"));

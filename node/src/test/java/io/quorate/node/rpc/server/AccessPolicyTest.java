@@ -55,7 +55,7 @@ class AccessPolicyTest {
 
     /** A proxy on this machine that adds no header must not hand the operator's share to everybody. */
     @Test
-    void aTokenHasOneScopeFromAnywhereAndNoAddressGetsTheOperators() {
+    void tokenHasTheSameResourceScopeFromEveryAddressAndNoAddressGetsTheOperatorScope() {
         RpcConfig.Access open = REAL.asPublic();
 
         assertThat(scope(open, Origin.named("far"), "Authorization", "Bearer secret"))

@@ -160,7 +160,7 @@ class TransactionIntakeTest {
     }
 
     @Test
-    void aNodeThatIsLeftBehindTakesNothingThatItCouldNotConfirm() {
+    void nodeThatCannotCatchUpRefusesTransactions() {
         leftBehind = true;
 
         assertThat(intake().submit(List.of(transaction())).get(0).join())

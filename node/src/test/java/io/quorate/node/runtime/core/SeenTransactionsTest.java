@@ -77,7 +77,7 @@ class SeenTransactionsTest {
     }
 
     @Test
-    void allOfALongSignatureCounts() {
+    void everyByteOfALongSignatureIsCompared() {
         Transaction.Draft draft = new Transaction.Draft(
                 transaction(1).chain(),
                 PublicKey.of(new byte[1_952]),

@@ -109,7 +109,7 @@ class VerifierFairnessTest {
     @ParameterizedTest
     @CsvSource({"distant proposals, 1", "proposals of its own view, 451", "certificates, 3", "evidence, 2", "votes, 129"
     })
-    void aheadOfAnHonestProposal(String flood, int inProgress) throws Exception {
+    void floodDoesNotStarveAnHonestProposal(String flood, int inProgress) throws Exception {
         Block block = block(transactions(HONEST_SIGNATURES - 1, ANY));
 
         assertThat(checksAhead(flood, proposal(block, 1, HONEST, MARKED)))
@@ -118,14 +118,14 @@ class VerifierFairnessTest {
 
     @ParameterizedTest
     @CsvSource({"blocks, 450", "history, 257"})
-    void aheadOfAnHonestBlock(String flood, int inProgress) throws Exception {
+    void floodDoesNotStarveAnHonestBlock(String flood, int inProgress) throws Exception {
         Message honest = new Message.BlockResponse(block(transactions(HONEST_SIGNATURES, MARKED)), Optional.empty());
 
         assertThat(checksAhead(flood, honest)).isLessThanOrEqualTo(HONEST_SIGNATURES + inProgress);
     }
 
     @Test
-    void aheadOfHonestTransactions() throws Exception {
+    void floodDoesNotStarveHonestTransactions() throws Exception {
         Message honest = new Message.TransactionsMessage(Optional.empty(), transactions(HONEST_SIGNATURES, MARKED));
 
         assertThat(checksAhead("valid transactions", honest))

@@ -257,7 +257,7 @@ class VerifierPoolTest {
     }
 
     @Test
-    void asManyAccusationsAsABlockTakesCostASecondOfThatRate() {
+    void fullBlockOfAccusationsCostsOneSecondOfThePublicRate() {
         Transaction accusation = transaction(
                 Operation.of(SubmitEvidence.MODULE, Empty.getDefaultInstance()).encode());
 

@@ -5,20 +5,26 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 
-/** Tracks the view in which each validator was last active, so that the views of a dead leader are skipped at once. */
+/**
+ * Tracks the view in which each validator was last heard from. A leader that is down would otherwise cost a full
+ * timeout in every view that it leads; with this record its views are given up at once.
+ */
 final class ActivityTracker {
-    /** Views between two votes that are verified as heartbeats. Two fit into the skip threshold, in case one is lost. */
+    /**
+     * The number of views between two votes of a validator that are verified only as heartbeats. Two such intervals fit
+     * into the time after which a leader counts as silent, so one heartbeat may be lost.
+     */
     private static final int HEARTBEAT_INTERVAL_VIEWS = ConsensusConfig.SKIP_AFTER_VIEWS / 2;
 
     private final ValidatorSet set;
     private final long[] lastView;
     /**
-     * For each validator, the latest view with a verified vote. Verified votes are forwarded to peers that may need
-     * them.
+     * For each validator, the latest view of which a vote was verified. Only verified votes are forwarded, so this is
+     * the latest vote that peers can have heard through this replica.
      */
     private final long[] lastVerified;
 
-    /** The first view in which this replica was listening all the time. */
+    /** The first view since which this replica has followed the chain without a gap. */
     private View since = View.ZERO.next();
 
     ActivityTracker(ValidatorSet set) {
@@ -33,15 +39,15 @@ final class ActivityTracker {
         }
     }
 
-    /** Called when a vote of view {@code of} was verified. */
+    /** Records a verified vote of view {@code of}, which shows that its author was alive in view {@code current}. */
     void recordVerifiedVote(ValidatorIndex validator, View of, View current) {
         recordActivity(validator, current);
         lastVerified[validator.number()] = Math.max(lastVerified[validator.number()], of.number());
     }
 
     /**
-     * Whether to verify a vote only as a sign that its author is alive. This is so if the last verified vote is so old
-     * that others may soon consider the author silent. Repeated old votes never qualify.
+     * Returns whether a late vote should be verified only to show that its author is alive. That is due if the author's
+     * last verified vote is so old that others may soon consider it silent. A replayed old vote is never due.
      */
     boolean isHeartbeatDue(ValidatorIndex validator, View of) {
         return set.contains(validator) && of.number() - lastVerified[validator.number()] >= HEARTBEAT_INTERVAL_VIEWS;
@@ -53,12 +59,15 @@ final class ActivityTracker {
         }
     }
 
-    /** Called when this replica joins at a view: silence in earlier views does not count. */
+    /** Restarts the count at a view. This replica was absent before it, so it cannot tell who was silent then. */
     void trackFrom(View view) {
         since = view;
     }
 
-    /** Whether a leader was silent during the last views while a quorum was active. See consensus.md, Nullify. */
+    /**
+     * Returns whether a leader was silent during the last views while a quorum was heard. If no quorum was heard, this
+     * replica may be the one that is cut off. See consensus.md, Nullify.
+     */
     boolean isSilent(ValidatorIndex leader, View current) {
         long from = current.number() - ConsensusConfig.SKIP_AFTER_VIEWS;
         if (from < since.number() || lastView[leader.number()] >= from) {

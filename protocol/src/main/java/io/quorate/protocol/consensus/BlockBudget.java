@@ -26,7 +26,7 @@ final class BlockBudget {
     private static final int MIN_SHARE = FULL_SHARE / 16;
     private static final int INITIAL_SHARE = FULL_SHARE / 8;
 
-    /** Number of open views before a leader's own if the previous leader is down. */
+    /** The number of views between the last final view and a leader's own if only the previous leader has failed. */
     private static final int USUAL_OPEN_VIEWS = 2;
 
     private static final int MAX_QUARTERINGS = 3;
@@ -45,11 +45,12 @@ final class BlockBudget {
         APPLICATION;
 
         /**
-         * The reason for a block that holds some of the chosen transactions.
+         * Returns why a block ends where it does, given the transactions that the leader chose and those that the
+         * application included.
          *
-         * <p>The application also omits single transactions, such as those of a member that has had its share of the work.
-         * That does not end the block, or one member could keep every leader's budget from ever growing. So the application
-         * counts as the reason only if it took nothing from the second half of the choice.
+         * <p>The application also omits single transactions, such as those of a member that has had its share of the
+         * work. That does not end the block, or one member could keep every leader's budget from ever growing. So the
+         * application counts as the reason only if it took nothing from the second half of the choice.
          *
          * @param full whether the budget ended the choice
          */
@@ -63,7 +64,11 @@ final class BlockBudget {
         }
     }
 
-    /** @param reduced whether it had only a part of the budget, so that its success says nothing about the whole */
+    /**
+     * A block of this replica whose view has no certificate yet.
+     *
+     * @param reduced whether the block had only a part of the budget, so that its success says nothing about the whole
+     */
     private record Proposed(Round round, BlockTime at, StopReason end, boolean reduced) {}
 
     BlockBudget(Duration delta, BlockLimits limits) {
@@ -72,12 +77,15 @@ final class BlockBudget {
         this.slowThreshold = delta.multipliedBy(3).dividedBy(2);
     }
 
-    /** Whether what this budget has learned holds under these parameters. */
+    /** Returns whether the size that this budget has learned is still meaningful under these parameters. */
     boolean suits(Parameters parameters) {
         return limits.equals(parameters.limits()) && fastThreshold.equals(parameters.delta());
     }
 
-    /** Called before a block is chosen, with the number of views between the last final one and its own. */
+    /**
+     * Reduces the next block if finality lags. The argument is the number of views between the last final view and the
+     * block's own.
+     */
     void setOpenViews(long openViews) {
         long quarterings = Math.max(0, Math.min(MAX_QUARTERINGS, openViews - USUAL_OPEN_VIEWS));
         divisor = 1 << (2 * quarterings);
@@ -87,27 +95,27 @@ final class BlockBudget {
         return (int) ((long) limit * share / FULL_SHARE / divisor);
     }
 
-    /** Maximum number of transactions. */
+    /** Returns the maximum number of transactions. */
     int transactions() {
         return Math.max(1, scale(limits.transactions()));
     }
 
-    /** Maximum number of operations; a single transaction may exceed it. */
+    /** Returns the maximum number of operations. A single transaction may exceed it. */
     int operations() {
         return scale(limits.operations());
     }
 
-    /** Maximum size in bytes; a single transaction may exceed it. */
+    /** Returns the maximum size in bytes. A single transaction may exceed it. */
     int bytes() {
         return scale(limits.bytes());
     }
 
-    /** Called when this replica proposed a block. */
+    /** Records that this replica has proposed a block, so that the time until its certificate can be measured. */
     void proposed(Round round, BlockTime now, StopReason end) {
         awaited = Optional.of(new Proposed(round, now, end, divisor > 1));
     }
 
-    /** Called for each certificate; adapts the budget if it is for the last proposed block. */
+    /** Adapts the budget if the certificate ends the view of this replica's last block. */
     void certified(Certificate certificate, BlockTime now) {
         Optional<Proposed> own = awaited.filter(proposed -> proposed.round().equals(certificate.round()));
         if (own.isEmpty()) {

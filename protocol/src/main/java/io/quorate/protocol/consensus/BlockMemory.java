@@ -7,16 +7,17 @@ package io.quorate.protocol.consensus;
  * @param bytes the limit for all blocks that consensus holds
  */
 public record BlockMemory(long bytes) {
-    /** No block of any chain takes this much memory. */
+    /** An upper bound on the memory of one block, whatever the limits of its chain. */
     public static final long LARGEST_BLOCK = 32L << 20;
 
     /**
-     * Leaders propose empty blocks while certified blocks that are not final take this much. It is the same on all nodes,
-     * because a node must hold all blocks up to the next finalization at once, whoever proposed them.
+     * Leaders propose empty blocks while the certified blocks that are not final take this much memory. The value is
+     * the same on all nodes, because a node must hold all blocks up to the next finalization at once, whoever proposed
+     * them.
      */
     static final long BACKLOG = 32L << 20;
 
-    /** Room for the backlog that honest leaders can leave. */
+    /** The smallest block memory. It has room for the largest backlog that honest leaders can leave. */
     public static final BlockMemory MINIMUM = new BlockMemory(BACKLOG + LARGEST_BLOCK);
 
     /** The size on a node with enough memory, and in simulations. */
@@ -33,12 +34,12 @@ public record BlockMemory(long bytes) {
         }
     }
 
-    /** The part for blocks that no certificate, own vote or current proposal needs. */
+    /** Returns the part for blocks that no certificate, own vote or current proposal needs. */
     long unreferenced() {
         return bytes / 4;
     }
 
-    /** The additional memory for downloaded blocks that no certificate proves yet. */
+    /** Returns the additional memory for downloaded blocks that no certificate proves yet. */
     public long downloads() {
         return bytes / 4;
     }

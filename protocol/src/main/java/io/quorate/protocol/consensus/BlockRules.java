@@ -14,7 +14,7 @@ import java.util.Optional;
  * consensus.md, Blocks and execution.
  */
 record BlockRules(ConsensusConfig config, EpochState epoch) {
-    /** Checks a header against the rules of its epoch and its parent; returns the problem, if there is one. */
+    /** Checks a header against its parent and the rules of its epoch. */
     Optional<Rejection> problem(BlockHeader parent, BlockHeader header) {
         if (header.version() != BlockHeader.VERSION) {
             return Rejection.because(
@@ -35,7 +35,7 @@ record BlockRules(ConsensusConfig config, EpochState epoch) {
             return Rejection.because(BlockDefect.WRONG_PARENT, "it is older than its parent");
         }
         if (epoch.isLast(parent)) {
-            // consensus.md, Epochs: no block follows the last one in its epoch
+            // consensus.md, Epochs: the next block belongs to the next epoch, whose validators must decide it.
             return Rejection.because(BlockDefect.WRONG_PARENT, "its parent is the last block of the epoch");
         }
         BlockLimits limits = epoch.parameters().limits();
@@ -56,13 +56,13 @@ record BlockRules(ConsensusConfig config, EpochState epoch) {
         return Optional.empty();
     }
 
-    /** The context in which the application executes a block. */
+    /** Returns the context in which the application executes a block. */
     BlockContext context(BlockHeader header) {
         return new BlockContext(
                 header.height(), header.epoch(), header.time(), epoch.set(), header.proposer(), epoch.isLast(header));
     }
 
-    /** Compares the result of execution with the header; returns the difference, if there is one. */
+    /** Checks that executing a block has given the roots and the next validator set that its header states. */
     Optional<Rejection> mismatch(BlockHeader header, Execution execution) {
         if (!header.stateRoot().equals(execution.stateRoot())) {
             return Rejection.because(

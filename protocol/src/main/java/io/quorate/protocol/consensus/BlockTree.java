@@ -30,23 +30,24 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Holds the blocks above the finalized head and their execution results.
+ * Holds the blocks above the head, which is the last final block, and the results of executing them. They form a tree,
+ * because several views may build on the same parent before one of them becomes final.
  *
- * <p>Limits: at most {@link #MAX_UNCERTIFIED_BLOCKS} blocks without a certificate, the {@link BlockMemory} in all,
- * and a quarter of that for blocks without a {@link Reason}, since anybody can make these. When a limit
- * is exceeded, the oldest block without a reason is evicted; then the oldest that was only proposed; then the highest,
- * since finality proceeds from below. Evicted blocks are fetched again if they are needed. Headers of certified blocks
- * do not count towards the limit.
+ * <p>Any leader can create blocks, so the tree is limited: to {@link #MAX_UNCERTIFIED_BLOCKS} blocks without a
+ * certificate, to the {@link BlockMemory} in all, and to a quarter of that for blocks without a {@link Reason}. When a
+ * limit is exceeded, the tree first evicts the oldest block without a reason, and then the oldest that was only
+ * proposed. It evicts the highest block last, because finality proceeds from below. An evicted block is fetched again
+ * if it is needed. The headers of certified blocks do not count towards the limit.
  *
- * <p>Execution results are kept in memory too. Leaders propose empty blocks while too much is not final: see {@link
- * #isBacklogged}. Above the memory limit, the results of other branches are dropped, and computed again if they are needed.
+ * <p>The results take memory too. Leaders propose empty blocks while too much is not final: see {@link #isBacklogged}.
+ * Above the memory limit, the results of other branches are dropped, and computed again if they are needed.
  *
  * <p>The cost of a call does not grow with the number of blocks that wait above a missing one.
  */
 final class BlockTree {
     static final int MAX_UNCERTIFIED_BLOCKS = 1_024;
 
-    /** Estimated memory of a header and its node in this tree. */
+    /** The estimated memory of a header and its node in this tree. */
     static final long HEADER_BYTES = 1_024;
 
     private final Application application;
@@ -63,10 +64,10 @@ final class BlockTree {
 
     private Block head;
     private long lookups;
-    /** Estimated memory of all execution results. */
+    /** The estimated memory of all execution results. */
     private long resultBytes;
 
-    /** Starts at a head. Blocks that must be persisted are given to {@code journal}, once each. */
+    /** Creates an empty tree on a head. Each block that must be persisted is given to {@code journal} once. */
     BlockTree(
             Application application, MerkleState finalState, Block head, BlockMemory memory, Consumer<Block> journal) {
         this.memory = memory;
@@ -79,12 +80,13 @@ final class BlockTree {
         }
     }
 
-    /** Why a block and its ancestors are kept; the strongest reason last. */
+    /** The reasons to keep a block and its ancestors, from the weakest to the strongest. */
     enum Reason {
         /** No vote or certificate needs the block. */
         NONE,
         /**
-         * This replica voted for the block, or may still do. If it gets certified, perhaps nobody else can serve it.
+         * This replica has voted for the block, or may still do so. If the block is certified, this replica may be the
+         * only one that can serve it.
          */
         PROPOSED,
         /** The block has a certificate of a view that is not decided. */
@@ -107,7 +109,8 @@ final class BlockTree {
         private boolean journaled;
         private Optional<Result> result = Optional.empty();
         /**
-         * The nearest ancestor that is not known to be here; at first the parent. Saves walking the same blocks again.
+         * The nearest ancestor that is not known to be in the tree, which at first is the parent. It spares later calls
+         * the walk through the same blocks.
          */
         private BlockId below;
 
@@ -179,7 +182,7 @@ final class BlockTree {
         /** An ancestor is missing. */
         record Missing(BlockId block) implements Result {}
 
-        /** Estimated memory use, in bytes. */
+        /** Returns the estimated memory use, in bytes. */
         default long footprint() {
             return 0;
         }
@@ -189,14 +192,14 @@ final class BlockTree {
         return head;
     }
 
-    /** Keeps a block, present or still missing, until the view of a vote or certificate for it is decided. */
+    /** Keeps a block until the view of a vote or certificate for it is decided. The block need not have arrived yet. */
     void keep(BlockId block, View view, Reason reason) {
         claims.merge(block, new Claim(view, reason), Claim::and);
         claimed.computeIfAbsent(view, v -> new ArrayList<>()).add(block);
         lookup(block).ifPresent(node -> raise(node, reason));
     }
 
-    /** Called when all views up to this one are decided: their votes and certificates are no reason to keep a block. */
+    /** Releases the blocks that were kept only for views up to this one, which are now decided. */
     void decided(View view) {
         Map<View, List<BlockId>> over = claimed.headMap(view, true);
         over.values()
@@ -206,7 +209,10 @@ final class BlockTree {
         releaseProposed();
     }
 
-    /** A leader chooses the height of its block, so {@link #advance} may never drop it. Its reason must end instead. */
+    /**
+     * Lets proposed blocks be evicted once no undecided view claims them. A Byzantine leader can give its block any
+     * height, so {@link #advance} might never reach it.
+     */
     private void releaseProposed() {
         List<Node> proposed = scan(keptFor(Reason.PROPOSED).nodes.values());
         proposed.forEach(node -> move(node, Reason.NONE));
@@ -223,14 +229,14 @@ final class BlockTree {
         keptFor(reason).add(node);
     }
 
-    /** Called when an epoch begins, as its views are numbered from 1 again. */
+    /** Forgets all claims when an epoch begins, because its views are numbered from 1 again. */
     void beginEpoch() {
         claims.clear();
         claimed.clear();
         releaseProposed();
     }
 
-    /** Adds a block; false if it is known, not above the head, or there is no room. */
+    /** Adds a block. Returns false if it is known, not above the head, or there is no room. */
     boolean add(CheckedBlock checked) {
         Block block = checked.block();
         if (holds(block.id()) || !block.height().isAfter(head.height())) {
@@ -239,7 +245,7 @@ final class BlockTree {
         Node node = new Node(checked);
         if (certifiedBytes() + node.footprint - HEADER_BYTES > memory.bytes()
                 && levels.ceilingKey(node.height()) == null) {
-            // It would be journaled, and evicted at once, each time that somebody sends it.
+            // The block would be journaled and then evicted at once, each time that somebody sends it.
             return false;
         }
         makeRoom(put(node, false), MAX_UNCERTIFIED_BLOCKS, memory.unreferenced());
@@ -288,7 +294,8 @@ final class BlockTree {
     }
 
     /**
-     * Drops the results of other branches if memory is over the limit; those of {@code inUse} and its ancestors stay.
+     * Drops results while the memory is over its limit. The results of {@code inUse} and its ancestors stay, because
+     * the caller needs them next.
      */
     private void boundResults(BlockId inUse) {
         if (bytes() + resultBytes > memory.bytes()) {
@@ -349,13 +356,15 @@ final class BlockTree {
         return Optional.ofNullable(nodes.get(id));
     }
 
-    /** A copy to walk through, which counts as a lookup of each node. */
+    /**
+     * Returns a copy that the caller may iterate while it changes the tree. This counts as one lookup for each node.
+     */
     private List<Node> scan(Collection<Node> some) {
         lookups += some.size();
         return List.copyOf(some);
     }
 
-    /** Number of node lookups so far; tests use it to measure the work of a call. */
+    /** Returns the number of node lookups so far. Tests use it to measure the work of a call. */
     long lookups() {
         return lookups;
     }
@@ -384,7 +393,10 @@ final class BlockTree {
                 || bytes() > memory.bytes();
     }
 
-    /** Memory of all blocks. Headers of certified blocks do not count: without room for these, finality would stop. */
+    /**
+     * Returns the memory of all blocks. The headers of certified blocks do not count, because finality would stop if a
+     * long chain of empty blocks did not fit.
+     */
     private long bytes() {
         return keptFor(Reason.NONE).bytes + keptFor(Reason.PROPOSED).bytes + certifiedBytes();
     }
@@ -394,24 +406,24 @@ final class BlockTree {
         return certified.bytes - certified.nodes.size() * HEADER_BYTES;
     }
 
-    /** Whether a block is held: the head, or one above it. */
+    /** Returns whether a block is held: the head, or one above it. */
     boolean holds(BlockId id) {
         return id.equals(head.id()) || nodes.containsKey(id);
     }
 
-    /** The head, or a block above it. */
+    /** Returns the head, or a block above it. */
     Optional<Block> get(BlockId id) {
         return id.equals(head.id())
                 ? Optional.of(head)
                 : Optional.ofNullable(nodes.get(id)).map(Node::block);
     }
 
-    /** A block above the head, with the result of its verification. */
+    /** Returns a block above the head, with the result of its verification. */
     Optional<CheckedBlock> checked(BlockId id) {
         return Optional.ofNullable(nodes.get(id)).map(node -> node.checked);
     }
 
-    /** The blocks that are also in the journal, in order of arrival. */
+    /** Returns the blocks that are also in the journal, in order of arrival. */
     List<Block> journaled() {
         return scan(nodes.values()).stream()
                 .filter(node -> node.journaled)
@@ -419,7 +431,7 @@ final class BlockTree {
                 .toList();
     }
 
-    /** The blocks between the head and {@code to}, that one included, or the nearest missing ancestor. */
+    /** Returns the blocks from the head's child up to {@code to}, or else the nearest ancestor that is missing. */
     Path path(BlockId to) {
         Optional<Node> tip = lookup(to);
         if (tip.isPresent()) {
@@ -443,7 +455,7 @@ final class BlockTree {
             }
             if (node.get().height() <= head.height().number() + 1
                     && !node.get().parent().equals(head.id())) {
-                // It branches off below the head, so it can never become final.
+                // The branch leaves the chain below the head, so it can never become final.
                 return new Path(List.of(), Optional.empty());
             }
             path.addFirst(node.get().block());
@@ -463,12 +475,12 @@ final class BlockTree {
     }
 
     /**
-     * The blocks from the head up to a block. If an ancestor is missing, there are no blocks, but the id of that
-     * ancestor.
+     * The blocks from the head's child up to a block. The list is empty if an ancestor is missing, which {@code
+     * missing} then names, or if the block does not descend from the head.
      */
     record Path(List<Block> blocks, Optional<BlockId> missing) {}
 
-    /** The state after a block, which must be the head or have been executed. */
+    /** Returns the state after a block, which must be the head or have been executed. */
     MerkleState stateAfter(BlockId id) {
         List<StateChanges> newestFirst = new ArrayList<>();
         BlockId at = id;
@@ -549,13 +561,14 @@ final class BlockTree {
     }
 
     /**
-     * Whether a finalization must exist that this replica lacks, because too many blocks with transactions are above the
-     * head: leaders propose only empty ones then. This replica is behind. It must not execute these blocks before they
-     * are final, since each one costs more, the more of them are not.
+     * Returns whether this replica must have missed a finalization. Honest leaders propose only empty blocks once too
+     * many are not final, so more blocks with transactions above the head prove that some of them are final elsewhere.
+     * The replica should then wait for that finalization instead of executing them, because each block costs more, the
+     * more of its ancestors are not final.
      */
     boolean lacksFinalization(BlockId tip) {
         int limit = ConsensusConfig.MAX_UNFINALIZED + 1;
-        // Nearly always the head is near, and no block need be looked at.
+        // The head is nearly always near, so the heights are compared before any path is walked.
         return lookup(tip)
                         .filter(node -> node.height() - head.height().number() > limit)
                         .isPresent()
@@ -565,7 +578,7 @@ final class BlockTree {
                         > limit;
     }
 
-    /** The ids of all transactions in a block and in its ancestors above the head. */
+    /** Returns the ids of all transactions in a block and in its ancestors above the head. */
     Set<TransactionId> transactionsAbove(BlockId id) {
         Set<TransactionId> ids = new LinkedHashSet<>();
         for (Node node = nodes.get(id);
@@ -577,8 +590,8 @@ final class BlockTree {
     }
 
     /**
-     * Whether only empty blocks may follow {@code tip}, since too many blocks or too much memory are not final. Blocks
-     * without a certificate do not count: one leader can make any number of them.
+     * Returns whether only an empty block may follow {@code tip}, because the blocks that are not final are too many or
+     * too large. Blocks without a certificate do not count, since one leader can make any number of them.
      */
     boolean isBacklogged(Block tip) {
         return tip.height().number() - head.height().number() >= ConsensusConfig.MAX_UNFINALIZED

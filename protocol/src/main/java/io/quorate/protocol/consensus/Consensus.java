@@ -35,13 +35,20 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The consensus state machine. It takes verified messages, blocks and timers, and acts through {@link Effects}.
+ * The consensus state machine. It takes verified messages, blocks and timers, and acts through {@link Effects}. The
+ * documentation of this package follows one view through it.
  *
- * <p>Not thread-safe: it is owned by the replica's thread. Call {@link #beginStep} with the current time before the
- * inputs of a step.
+ * <p>Each input method only records what has arrived, and then calls {@link #progress}, which applies the rules until
+ * none has anything left to do. The rules therefore do not depend on the order in which messages arrive.
+ *
+ * <p>This class is not thread-safe: the replica's thread owns it. That thread calls {@link #beginStep} with the current
+ * time before the inputs of a step.
  */
 public final class Consensus {
-    /** A replica that is behind accepts no unsolicited votes or certificates of further views once it knows this many. */
+    /**
+     * A replica that is behind accepts no unsolicited votes or certificates of further views once it holds this many
+     * views.
+     */
     private static final int MAX_VIEWS_WHILE_BEHIND = 1_024;
 
     private final ConsensusConfig config;
@@ -62,15 +69,18 @@ public final class Consensus {
     private BlockTime now = BlockTime.EPOCH;
     /** The certificate with which this replica entered the current view. */
     private Optional<Certificate> entry = Optional.empty();
-    /** The finalization of the previous epoch's last block, if known. It allows to enter view 1. */
+    /** The finalization of the previous epoch's last block, if it is known. It is the entry certificate of view 1. */
     private Optional<Certificate> boundary;
-    /** Whether something changed since the last attempt to propose and notarize. */
+    /**
+     * Whether anything has changed since the last attempt to propose or notarize. Those attempts may execute a block,
+     * so they are not repeated without cause.
+     */
     private boolean dirty = true;
 
-    /** When this replica last proposed, if that was an empty block. */
+    /** The time of this replica's last proposal, if that was an empty block. */
     private Optional<BlockTime> emptyAt = Optional.empty();
 
-    /** The last round in which this replica could not propose; it is reported once per round. */
+    /** The last round in which this replica could not propose. It keeps the failure from being reported twice. */
     private Round impossibleIn = Round.GENESIS;
 
     private boolean started;
@@ -133,21 +143,21 @@ public final class Consensus {
         finalizer.beginStep();
     }
 
-    /** Restores a certificate from the journal. Only before {@link #start}. */
+    /** Restores a certificate from the journal. This must be called before {@link #start}. */
     public void restore(Certificate certificate) {
         equivocations.onCertificate(epoch, certificate);
         record(certificate);
         progress();
     }
 
-    /** Restores one of this replica's own votes from the journal. Only before {@link #start}. */
+    /** Restores one of this replica's own votes from the journal. This must be called before {@link #start}. */
     public void restore(Vote vote) {
         if (isOpen(vote.subject().round())) {
             recordOwn(epoch.view(vote.subject().view()), vote);
         }
     }
 
-    /** Restores a block from the journal. Only before {@link #start}. */
+    /** Restores a block from the journal. This must be called before {@link #start}. */
     public void restore(Block block) {
         tree.restore(block);
         progress();
@@ -155,7 +165,8 @@ public final class Consensus {
 
     /** Enters the highest view that the certificates allow, and sends the stored votes again. */
     public void start() {
-        // consensus.md, Persist before send: sends stored signatures again instead of signing anew
+        // consensus.md, Persist before send: the earlier process may have died between writing a vote and sending it.
+        // The stored votes are therefore sent again, and nothing is signed a second time.
         started = true;
         finalizer.limitSteps();
         if (!epoch.isSupported()) {
@@ -170,8 +181,8 @@ public final class Consensus {
         }
         List<ViewState> undecided = List.copyOf(epoch.undecided());
         undecided.forEach(state -> state.own().values().forEach(effects::resend));
-        // The own votes are counted only now. After a crash, the journal may lack the certificate that the last vote
-        // completed; a validator that is a quorum by itself gets no other vote that could complete it.
+        // This replica's own votes are counted only now. After a crash the journal may lack the certificate that its
+        // last vote completed, and a validator that is a quorum by itself gets no other vote that could complete it.
         List.copyOf(epoch.open())
                 .forEach(state -> List.copyOf(state.own().values()).forEach(this::count));
         for (ViewState state : undecided) {
@@ -182,7 +193,8 @@ public final class Consensus {
     }
 
     private void proposeAgain() {
-        // consensus.md, Propose: after a restart, the same proposal is sent again
+        // consensus.md, Propose: a leader that restarts in its own view must not build a second block, so it sends the
+        // same proposal again.
         ViewState state = epoch.view(epoch.current());
         Vote own = state.own().get(VoteKind.NOTARIZE);
         if (own != null && epoch.leads(state.view())) {
@@ -194,7 +206,10 @@ public final class Consensus {
         }
     }
 
-    /** Called when the node may have a further key. If the set names it, this replica is a validator from now on. */
+    /**
+     * Looks for this replica's key again, because a remote signer has connected. If the set names one of the signer's
+     * keys, this replica is a validator from now on.
+     */
     public void onKeys() {
         if (epoch.self().isEmpty()) {
             keys.apply(epoch.set()).ifPresent(epoch::voteWith);
@@ -202,17 +217,20 @@ public final class Consensus {
         }
     }
 
-    /** Called after a requested vote was signed in a later step: it may have completed a certificate. */
+    /** Applies the rules after a remote signer has returned a vote, which may have completed a certificate. */
     public void onSigned() {
         progress();
     }
 
-    /** Stops voting and proposing; the replica still follows the chain. */
+    /** Stops voting and proposing. The replica still follows the chain. */
     public void stopVoting() {
         votingStopped = true;
     }
 
-    /** Treats a vote of this replica's key as its own, though an earlier process or another node cast it. */
+    /**
+     * Treats a vote of this replica's key as its own, although an earlier process or another node cast it. The replica
+     * then casts no vote that contradicts it.
+     */
     public void adopt(Vote vote) {
         if (isOpen(vote.subject().round())) {
             ViewState state = epoch.view(vote.subject().view());
@@ -227,7 +245,8 @@ public final class Consensus {
     /**
      * Resumes voting in the current view.
      *
-     * @param uncertain up to this round it neither proposes nor finalizes, since that could contradict a lost vote
+     * @param uncertain the last round in which the replica neither proposes nor votes to finalize, because that could
+     *     contradict a vote that its journal has lost
      */
     public void resumeVoting(Round uncertain) {
         uncertainUpTo = uncertain;
@@ -235,7 +254,8 @@ public final class Consensus {
         dirty = true;
         ViewState current = epoch.view(epoch.current());
         if (current.timedOut() && current.tally().voters(VoteKind.NULLIFY).count() == 0) {
-            // Nobody nullified this view, so perhaps nobody could vote in it: give it its full time now.
+            // The view has timed out, but nobody has voted to nullify it. The others were probably waiting to sign as
+            // well, so the view gets its full time again.
             current.restartTimers();
             pacemaker.begin(epoch.round(), epoch.leads(epoch.current()), highestFinalization(), now);
         }
@@ -245,7 +265,10 @@ public final class Consensus {
         progress();
     }
 
-    /** Called for a proposal with a valid leader's vote; false if its vote is not new. */
+    /**
+     * Handles a proposal whose leader's vote is verified. Returns whether that vote was new, so that the caller
+     * forwards it.
+     */
     public boolean onProposal(Verified<CheckedProposal> verified) {
         Proposal proposal = verified.value().proposal();
         View view = proposal.round().view();
@@ -272,7 +295,7 @@ public final class Consensus {
         return counted;
     }
 
-    /** Called for a vote with a valid signature; false if it is not new. */
+    /** Handles a verified vote. Returns whether it was new, so that the caller forwards it. */
     public boolean onVote(Verified<Vote> verified) {
         Vote vote = verified.value();
         if (!isOpen(vote.subject().round())) {
@@ -284,11 +307,16 @@ public final class Consensus {
     }
 
     /**
-     * Called for a vote that was not verified, since its subject has a certificate already. Returns true if it
-     * contradicts a held vote: then the caller verifies it and passes it to {@link #onVote}.
+     * Handles a vote that was not verified, because its subject has a certificate already.
+     *
+     * @param fromAuthor whether the vote came from its author's node. Only then is it kept, so that nobody else can
+     *     take its place with a forgery
+     * @param check verifies the vote, should it be needed later
+     * @return whether the vote contradicts a held one. The caller then verifies it and passes it to {@link #onVote}
      */
     public boolean onUnverifiedVote(Vote vote, boolean fromAuthor, Supplier<Verdict<Vote>> check) {
-        // consensus.md, Evidence: a vote that contradicts one held is always verified
+        // consensus.md, Evidence: a vote that contradicts a held one is always verified, because it may prove an
+        // offence.
         if (equivocations.contradicts(epoch, vote)) {
             return true;
         }
@@ -298,31 +326,37 @@ public final class Consensus {
         return false;
     }
 
-    /** The votes in an unverified certificate that contradict held votes, and must be verified. */
+    /** Returns the votes in an unverified certificate that contradict held votes, and must be verified. */
     public List<Vote> contradicting(Certificate certificate) {
-        // consensus.md, Evidence: the signers of a second certificate for a held subject, too
+        // consensus.md, Evidence: a second certificate for the same subject may have other signers, and one of them may
+        // have voted differently elsewhere.
         return equivocations.contradicting(epoch, certificate);
     }
 
-    /** The votes in an unverified certificate that would improve the proof of its epoch, and should be verified. */
+    /**
+     * Returns the votes in an unverified certificate that would improve the proof of its epoch, and should be verified.
+     */
     public List<Vote> missingFromProof(Certificate certificate) {
         return proofs.missingVotes(certificate);
     }
 
-    /** The held votes of past views for subjects that got no quorum. */
+    /**
+     * Returns the dissent: the held votes of past views for subjects that got no quorum. The status lists them, so that
+     * a peer which holds a contradicting vote can complete the evidence.
+     */
     public List<VoteHoldings> dissent() {
         return equivocations.dissent(epoch);
     }
 
-    /** A few held votes that contradict those that a peer reports. */
+    /** Returns a few held votes that contradict those that a peer reports. */
     public List<Vote> conflictingVotes(List<VoteHoldings> dissent) {
         return equivocations.conflictingVotes(epoch, dissent);
     }
 
     /**
-     * Whether votes and certificates of a round are of no use if they arrive unsolicited, as this replica is far from
-     * applying them. Anybody can replay all those of an epoch, and a replica that is behind would keep each one. It
-     * gets the certificates that it needs with their blocks.
+     * Returns whether unsolicited votes and certificates of a round should be dropped, because this replica is far from
+     * applying them. Anybody can replay all certificates of an epoch, and a replica that is behind would otherwise keep
+     * each one. It gets those that it needs together with their blocks.
      *
      * @param behind whether peers are known to have final blocks that this replica lacks
      */
@@ -338,17 +372,17 @@ public final class Consensus {
                         && (finalizer.target().isPresent() || behind.getAsBoolean()));
     }
 
-    /** Whether a finalization waits for its blocks. */
+    /** Returns whether a finalization waits for its blocks. */
     public boolean hasWaitingFinalization() {
         return finalizer.target().isPresent();
     }
 
-    /** Whether a round is near the current one, so that this replica may still sign in it. */
+    /** Returns whether a round is near the current one, so that this replica may still sign in it. */
     public boolean isNear(Round round) {
         return isOpen(round) && epoch.admits(round.view());
     }
 
-    /** Called for a verified certificate; false if it is known or of no use. */
+    /** Handles a verified certificate. Returns false if it is known or of no use. */
     public boolean onCertificate(Verified<Certificate> verified) {
         equivocations.onCertificate(epoch, verified.value());
         proofs.consider(verified.value());
@@ -357,29 +391,35 @@ public final class Consensus {
         return recorded;
     }
 
-    /** Called for a requested block. */
+    /** Handles a block that this replica has requested. */
     public void onBlock(Verified<CheckedBlock> verified) {
         addBlock(verified.value());
         progress();
     }
 
-    /** Whether {@link #onPending} would have any effect in this view. */
+    /** Returns whether {@link #onPending} would have any effect in this view. */
     public boolean reactsToPending() {
         return !pacemaker.areTimersStarted() || (epoch.leads(epoch.current()) && !pacemaker.isUrgent());
     }
 
-    /** Whether the view's timers run because something is pending, so that its leader has to be told. */
+    /**
+     * Returns whether the timers of this view were started early because a transaction is pending. The leader must then
+     * be told, or it would still wait when they expire.
+     */
     public boolean awaitsProposal() {
         return pacemaker.areTimersStarted();
     }
 
-    /** Called when a transaction became pending. */
+    /** Starts the timers of the view early, because a transaction has become pending. */
     public void onPending() {
         startTimers();
         progress();
     }
 
-    /** Called when a validator forwarded transactions to this replica for a round, which may not have begun. */
+    /**
+     * Handles a pass: a validator tells this replica, as the leader of a round, that transactions are pending. That
+     * round may not have begun here.
+     */
     public void onForwarded(ValidatorIndex validator, Round round) {
         pacemaker.onForwarded(validator, round);
         if (round.equals(epoch.round()) && epoch.leads(epoch.current())) {
@@ -389,7 +429,8 @@ public final class Consensus {
     }
 
     /**
-     * Whether a vote that need not be counted should still be verified and forwarded, as a heartbeat of its author.
+     * Returns whether a vote that need not be counted should still be verified and forwarded, as a heartbeat of its
+     * author.
      */
     public boolean isHeartbeat(Vote vote) {
         return isOpen(vote.subject().round())
@@ -397,12 +438,15 @@ public final class Consensus {
                 && activity.isHeartbeatDue(vote.validator(), vote.subject().view());
     }
 
-    /** Whether a vote that need not be counted should still be verified and forwarded, for the proof of its epoch. */
+    /**
+     * Returns whether a vote that need not be counted should still be verified and forwarded, for the proof of its
+     * epoch.
+     */
     public boolean isWantedForProof(Vote vote) {
         return proofs.isWorthRelaying(vote);
     }
 
-    /** Called when a validator showed that it is alive by a vote that was not counted. */
+    /** Records that a validator is alive. Its own node has sent a vote that was too late to be counted. */
     public void onHeartbeat(ValidatorIndex validator) {
         activity.recordActivity(validator, epoch.current());
     }
@@ -458,16 +502,25 @@ public final class Consensus {
 
     // ---- rules
 
-    /** consensus.md, Parameters and upgrades: a replica takes no part in an epoch whose blocks it cannot execute. */
+    /**
+     * Returns whether this replica takes part. It takes no part in an epoch whose blocks it cannot execute: see
+     * consensus.md, Parameters and upgrades.
+     */
     private boolean isActive() {
         return started && epoch.isSupported();
     }
 
+    /**
+     * Applies the rules until none of them changes anything. One rule can enable another: this replica's own vote may
+     * complete a certificate, which begins a view that this replica leads. Finalization comes first, so that a new
+     * block builds on the latest final state.
+     */
     private void progress() {
         boolean again = true;
         while (again) {
             again = finalizeOne();
-            // A step that is full must not execute the blocks that it could not commit.
+            // No vote is cast in a step that has reached its limit of work, because validating a proposal would execute
+            // the very blocks that the step had no time to commit.
             if (isActive()
                     && !votingStopped
                     && !finalizer.isStepFull()
@@ -482,6 +535,10 @@ public final class Consensus {
         }
     }
 
+    /**
+     * Applies one finalization whose blocks have arrived, and begins the next epoch if it ends this one. Returns
+     * whether there was one.
+     */
     private boolean finalizeOne() {
         Finalizer.Applied applied = finalizer.applyOne(epoch);
         if (applied.any()) {
@@ -494,7 +551,8 @@ public final class Consensus {
     }
 
     private void begin(EpochStart next, Optional<Certificate> by) {
-        // consensus.md, Epochs
+        // consensus.md, Epochs: the views, the leaders and the votes of an epoch mean nothing in the next, so all state
+        // but the block tree is replaced.
         CoreInvariant.EPOCH_FOLLOWS_LAST_BLOCK.require(
                 next.epoch().equals(epoch.epoch().next())
                         && next.block().equals(tree.head().id()),
@@ -510,8 +568,8 @@ public final class Consensus {
         punctuality = new LeaderPunctuality(next.set());
         pacemaker.beginEpoch(next.epoch(), epoch.parameters());
         proposer.beginEpoch(epoch.parameters());
-        // consensus.md, Persist before send: stored votes are sent again. The journal may hold votes of this epoch
-        // already, if the signing history was imported without the blocks.
+        // consensus.md, Persist before send: the journal may already hold votes of this epoch, if the signing history
+        // was imported without the blocks. They are sent again like any stored vote.
         List<Vote> signed = effects.signedIn(next.epoch());
         signed.forEach(vote -> recordOwn(epoch.view(vote.subject().view()), vote));
         advanceView(View.ZERO.next(), by);
@@ -521,6 +579,10 @@ public final class Consensus {
         }
     }
 
+    /**
+     * Proposes a block if this replica leads the view and has not proposed yet, or requests what it lacks to do so.
+     * Returns whether it has proposed.
+     */
     private boolean tryPropose() {
         ViewState state = epoch.view(epoch.current());
         if (!epoch.leads(epoch.current())
@@ -554,6 +616,10 @@ public final class Consensus {
         return false;
     }
 
+    /**
+     * Votes for the proposal of the current view if it is valid, or requests what is needed to judge it. Returns
+     * whether it has voted.
+     */
     private boolean tryNotarize() {
         ViewState state = epoch.view(epoch.current());
         if (state.proposal().isEmpty() || !Voter.mayNotarize(epoch, state)) {
@@ -567,7 +633,8 @@ public final class Consensus {
             punctuality.record(proposal.vote().validator(), state.view(), isEarly);
         }
         if (validation instanceof Voter.Validation.Valid) {
-            // consensus.md, Notarize: durably stored
+            // consensus.md, Notarize: the block is journaled before the vote, so that every notarized block survives on
+            // the disks of a quorum.
             tree.journal(proposal.block().id());
             return cast(state, proposal.vote().subject());
         }
@@ -586,6 +653,7 @@ public final class Consensus {
         return false;
     }
 
+    /** Gives up the current view if there is a reason to. Returns whether it has voted to nullify. */
     private boolean tryNullify() {
         ViewState state = epoch.view(epoch.current());
         Optional<NullifyReason> reason = Voter.nullifyReason(epoch, state, activity, punctuality);
@@ -608,7 +676,8 @@ public final class Consensus {
     }
 
     private boolean isUncertain(ViewState state) {
-        // consensus.md, Before the first vote of a process
+        // consensus.md, Before the first vote of a process: in these views a lost journal may have held a proposal or a
+        // nullify vote, which a new proposal or a finalize vote would contradict.
         return !epoch.round(state.view()).isAfter(uncertainUpTo);
     }
 
@@ -617,7 +686,8 @@ public final class Consensus {
             return false;
         }
         requireMayCast(state, subject);
-        // consensus.md, Signers: a requested vote counts as cast
+        // consensus.md, Signers: a remote signer may sign although its answer never arrives, so a vote counts as cast
+        // from the moment it is requested.
         state.recordRequested(subject.kind());
         return requested(state, subject, effects.cast(subject, own -> keepOwn(state, own)));
     }
@@ -627,12 +697,12 @@ public final class Consensus {
         Voter.requireConsistent(epoch, state, subject);
     }
 
-    /** Records the outcome of a request for a vote; returns {@code allowed}. */
+    /** Records whether the safety rules have allowed a vote, and returns {@code allowed}. */
     private boolean requested(ViewState state, Subject subject, boolean allowed) {
         if (!allowed) {
             state.recordRefused(subject.kind());
         } else if (subject.kind() == VoteKind.NOTARIZE && !state.own().containsKey(VoteKind.NOTARIZE)) {
-            // The block must still be here when the signature comes.
+            // A remote signer has not answered yet. The block must not be evicted before it does.
             tree.keep(subject.block(), state.view(), Reason.PROPOSED);
         }
         return allowed;
@@ -652,6 +722,10 @@ public final class Consensus {
         }
     }
 
+    /**
+     * Adds a verified vote to the tally of its view, and records the certificate if the vote completes a quorum.
+     * Returns whether the vote was new.
+     */
     private boolean count(Vote vote) {
         Subject subject = vote.subject();
         if (!isOpen(subject.round()) || !epoch.admits(subject.view())) {
@@ -660,7 +734,7 @@ public final class Consensus {
         ViewState state = epoch.view(subject.view());
         Optional<Evidence> found = state.tally().evidence(vote);
         VoteTally.Outcome outcome = state.tally().add(vote);
-        // Anybody can repeat an old vote. That shows only that its author was alive then.
+        // Anybody can replay an old vote, so a duplicate shows only that its author was alive in the vote's own view.
         boolean old =
                 outcome instanceof VoteTally.Outcome.Duplicate && subject.view().isBefore(epoch.current());
         activity.recordVerifiedVote(vote.validator(), subject.view(), old ? subject.view() : epoch.current());
@@ -677,13 +751,18 @@ public final class Consensus {
                 && !subject.view().isBefore(epoch.current())
                 && !subject.view().isAfter(epoch.current().next())
                 && !tree.holds(subject.block())) {
-            // consensus.md, Fetch: a notarize vote for a block that is not held starts its fetch at once. One
-            // validator could otherwise have blocks downloaded for the whole window, so later views do not count.
+            // consensus.md, Fetch: a notarize vote for a missing block shows that the proposal may not reach this
+            // replica, so the block is requested. Later views do not count, or one validator could have blocks
+            // downloaded for the whole window.
             effects.requestBlock(subject.block(), Optional.of(vote.validator()));
         }
         return true;
     }
 
+    /**
+     * Records a certificate that was formed here or received, acts on it, and enters the view after it. Returns whether
+     * the certificate was new and of use.
+     */
     private boolean record(Certificate certificate) {
         View view = certificate.view();
         if (!certificate.round().epoch().equals(epoch.epoch())) {
@@ -733,7 +812,7 @@ public final class Consensus {
     }
 
     private void advanceView(View view, Optional<Certificate> by) {
-        // consensus.md, Enter: views only go up
+        // consensus.md, Enter: a certificate of an earlier view may arrive late, and never leads back.
         if (!view.isAfter(epoch.current())) {
             return;
         }
@@ -751,6 +830,7 @@ public final class Consensus {
         }
     }
 
+    /** Arms the timers of the view that was just entered, and tells its leader about pending transactions. */
     private void announce() {
         Round round = epoch.round();
         dirty = true;
@@ -758,8 +838,9 @@ public final class Consensus {
         if (epoch.view(round.view()).sent(VoteKind.NULLIFY)) {
             pacemaker.scheduleResend(round);
         }
-        // If this replica has just proposed an empty block, the pending transactions cannot be in the next block
-        // either. A validator that is a quorum by itself would otherwise propose empty blocks without end.
+        // If this replica has just proposed an empty block although transactions are pending, they cannot go into the
+        // next block either. Starting the timers would then make a validator that is a quorum by itself propose empty
+        // blocks without end.
         if (effects.enter(round, epoch.leader(round.view()), entry, inFlight())
                 && emptyAt.filter(now::equals).isEmpty()) {
             startTimers();
@@ -767,8 +848,9 @@ public final class Consensus {
     }
 
     /**
-     * Starts the view's timers, since something is pending. The leader must propose now, even if all has expired since,
-     * unless empty blocks come too fast.
+     * Starts the timers of the view early, because a transaction is pending. Other validators do the same, so a leader
+     * must now propose even if the transaction has expired since. The exception is a chain whose empty blocks come too
+     * fast.
      */
     private void startTimers() {
         pacemaker.startTimers(epoch.round(), now);
@@ -777,7 +859,7 @@ public final class Consensus {
         }
     }
 
-    /** The view of the highest known finalization, whether its blocks are here or not. */
+    /** Returns the view of the highest known finalization, whether its blocks are here or not. */
     private View highestFinalization() {
         return finalizer
                 .target()
@@ -792,7 +874,8 @@ public final class Consensus {
     }
 
     private void repeat() {
-        // consensus.md, Repeat
+        // consensus.md, Repeat: the view cannot end while nullify votes are lost, and a peer that missed the entry
+        // certificate has not even entered it.
         ViewState state = epoch.view(epoch.current());
         if (state.sent(VoteKind.NULLIFY)) {
             Optional.ofNullable(state.own().get(VoteKind.NULLIFY)).ifPresent(effects::resend);
@@ -803,7 +886,8 @@ public final class Consensus {
 
     private void addBlock(CheckedBlock checked) {
         if (checked.isOverLimits()) {
-            // The header is enough to refuse the block, once the proposer's vote is here. The body was not checked.
+            // The body of such a block was not verified, so it is not kept. The header is enough to reject the proposal
+            // once the leader's vote for it is here.
             epoch.open().forEach(state -> proposals.rejectIfProposed(epoch, state, checked));
             return;
         }
@@ -817,7 +901,7 @@ public final class Consensus {
         return round.epoch().equals(epoch.epoch());
     }
 
-    /** The notarized blocks of past views that are not final yet. */
+    /** Returns the notarized blocks of past views that are not final yet. */
     public List<Block> inFlight() {
         return epoch.open().stream()
                 .filter(state -> state.view().isBefore(epoch.current()))
@@ -828,22 +912,22 @@ public final class Consensus {
 
     // ---- queries
 
-    /** A read-only view of the state. */
+    /** Returns a read-only view of the state. */
     public ConsensusState state() {
         return new ConsensusState(epoch, tree, entry);
     }
 
-    /** The timeout of the current view, counted from the start of its timers. */
+    /** Returns the timeout of the current view, counted from the start of its timers. */
     public Duration viewTimer() {
         return pacemaker.viewTimer();
     }
 
-    /** Whether a block is held: the finalized head, or one above it. */
+    /** Returns whether a block is held: the finalized head, or one above it. */
     public boolean holds(BlockId id) {
         return tree.holds(id);
     }
 
-    /** Whether a block above the finalized head is held, and all blocks between them. */
+    /** Returns whether a block above the finalized head is held, and all blocks between them. */
     public boolean holdsAllUpTo(BlockId id) {
         return !tree.path(id).blocks().isEmpty();
     }

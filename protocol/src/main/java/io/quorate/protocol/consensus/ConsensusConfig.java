@@ -24,13 +24,14 @@ public record ConsensusConfig(ChainId chain, Optional<Height> haltHeight, BlockM
     /** The view of a leader that was silent for this many views is skipped at once. */
     public static final int SKIP_AFTER_VIEWS = 10;
 
-    /** Whether the replica halts once a block of this height is final. */
+    /** Returns whether the replica halts once a block of this height is final. */
     boolean hasReachedHalt(Height height) {
         return haltHeight.filter(halt -> !height.isBefore(halt)).isPresent();
     }
 
     /**
-     * Whether a height is above the halt height. The next software version decides such blocks, perhaps by other rules.
+     * Returns whether a height is above the halt height. The next version of the software decides such blocks, perhaps
+     * by other rules.
      */
     boolean isAboveHalt(Height height) {
         return haltHeight.filter(height::isAfter).isPresent();

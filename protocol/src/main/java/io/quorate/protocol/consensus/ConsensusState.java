@@ -21,7 +21,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** A read-only, live view of the consensus state, for gossip and monitoring. Use it on the replica's thread only. */
+/**
+ * A read-only window on the live state of consensus, for gossip and monitoring. Only the replica's thread may use it.
+ */
 public final class ConsensusState {
     private final EpochState epoch;
     private final BlockTree tree;
@@ -37,19 +39,19 @@ public final class ConsensusState {
         return epoch.round();
     }
 
-    /** The leader of the current view; before the start, that of the first view. */
+    /** Returns the leader of the current view, or of the first view if consensus has not started. */
     public ValidatorIndex leader() {
         return epoch.leader(epoch.current().number() == 0 ? View.ZERO.next() : epoch.current());
     }
 
-    /** The leader of a round; empty if proposals of that round are not accepted now. */
+    /** Returns the leader of a round, or nothing if proposals of that round are not accepted now. */
     public Optional<ValidatorIndex> leader(Round round) {
         return round.epoch().equals(epoch.epoch()) && epoch.admits(round.view())
                 ? Optional.of(epoch.leader(round.view()))
                 : Optional.empty();
     }
 
-    /** This replica's index in the current set, if it is in it. */
+    /** Returns this replica's index in the current validator set, if it is a validator. */
     public Optional<ValidatorIndex> self() {
         return epoch.self();
     }
@@ -58,45 +60,48 @@ public final class ConsensusState {
         return epoch.start();
     }
 
-    /** Whether a block with this time would be the last of the current epoch. */
+    /** Returns whether a block with this time would be the last of the current epoch. */
     public boolean endsEpoch(BlockTime time) {
         return epoch.isLastAt(time);
     }
 
-    /** The certificate with which this replica entered the current view. */
+    /** Returns the certificate with which this replica entered the current view. */
     public Optional<Certificate> entry() {
         return entry;
     }
 
-    /** The highest finalized block. */
+    /** Returns the highest finalized block. */
     public Block head() {
         return tree.head();
     }
 
-    /** The head, or a block above it. */
+    /** Returns the head, or a block above it. */
     public Optional<Block> block(BlockId id) {
         return tree.get(id);
     }
 
     /**
-     * The blocks above the head that are also in the journal, because this replica voted for them or holds a
+     * Returns the blocks above the head that are also in the journal, because this replica voted for them or holds a
      * certificate.
      */
     public List<Block> journaled() {
         return tree.journaled();
     }
 
-    /** The round of the highest finalization that was applied. */
+    /** Returns the round of the highest finalization that was applied. */
     public Round finalized() {
         return epoch.round(epoch.finalized());
     }
 
-    /** The highest round in which this replica signs nothing any more: it is final, or below the window. */
+    /**
+     * Returns the highest closed round. A round is closed if it is final or below the window, and this replica then
+     * signs nothing in it.
+     */
     public Round closed() {
         return epoch.round(epoch.closed());
     }
 
-    /** Whether a certificate with this subject is held. */
+    /** Returns whether a certificate with this subject is held. */
     public boolean holds(Subject subject) {
         return subject.round().epoch().equals(epoch.epoch())
                 && epoch.known(subject.view())
@@ -105,17 +110,17 @@ public final class ConsensusState {
                         .orElse(false);
     }
 
-    /** The held certificates of a view of this epoch. */
+    /** Returns the held certificates of a view of this epoch. */
     public List<Certificate> certificates(View view) {
         return epoch.certificates(view);
     }
 
-    /** The held certificates from the view of the highest finalization on, lowest view first. */
+    /** Returns the held certificates from the view of the highest finalization on, lowest view first. */
     public List<Certificate> certificates() {
         return certificatesFrom(epoch.finalized());
     }
 
-    /** The held certificates from the highest {@linkplain #closed closed} view on, lowest view first. */
+    /** Returns the held certificates from the highest {@linkplain #closed closed} view on, lowest view first. */
     public List<Certificate> recentCertificates() {
         return certificatesFrom(epoch.closed());
     }
@@ -126,14 +131,14 @@ public final class ConsensusState {
                 .toList();
     }
 
-    /** This replica's own votes above the highest finalization, lowest view first. */
+    /** Returns this replica's own votes above the highest finalization, lowest view first. */
     public List<Vote> ownVotes() {
         return epoch.undecided().stream()
                 .flatMap(state -> state.own().values().stream())
                 .toList();
     }
 
-    /** The held votes of a view of this epoch. */
+    /** Returns the held votes of a view of this epoch. */
     public List<Vote> votes(View view) {
         List<Vote> votes = new ArrayList<>();
         epoch.known(view)
@@ -149,8 +154,8 @@ public final class ConsensusState {
     }
 
     /**
-     * The held votes of one validator in views above both the highest finalization and {@code above}, lowest view
-     * first. It stops after the view in which {@code limit} is reached, so it may return a few more.
+     * Returns the held votes of one validator in views above both the highest finalization and {@code above}, lowest
+     * view first. It stops after the view in which {@code limit} is reached, so it may return a few more.
      */
     public List<Vote> votesOf(ValidatorIndex validator, Round above, int limit) {
         List<Vote> votes = new ArrayList<>();
@@ -170,8 +175,9 @@ public final class ConsensusState {
     }
 
     /**
-     * The votes and certificates held of up to {@code limit} views above the highest finalization, lowest first. The
-     * newest views up to the current one come before later ones, since one validator can vote in all of those.
+     * Returns a summary of the votes and certificates of up to {@code limit} views above the highest finalization,
+     * lowest first. If there are more, the newest views up to the current one are preferred to later views, because one
+     * Byzantine validator can fill all of those.
      */
     public List<ViewHoldings> holdings(int limit) {
         Deque<ViewHoldings> holdings = new ArrayDeque<>();
@@ -193,7 +199,7 @@ public final class ConsensusState {
         return List.copyOf(holdings);
     }
 
-    /** What the replica does in its current view, for monitoring. */
+    /** Returns what the replica does in its current view, for monitoring. */
     public Phase phase() {
         if (epoch.current().number() == 0) {
             return Phase.IDLE;
@@ -218,7 +224,7 @@ public final class ConsensusState {
         return epoch.current().number() - epoch.finalized().number() == 1 ? Phase.FINALIZED : Phase.IDLE;
     }
 
-    /** What the current view waits for. */
+    /** Returns what the current view waits for. */
     public Waiting waitingFor() {
         if (epoch.current().number() == 0) {
             return new Waiting.Start();

@@ -24,13 +24,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The actions of consensus, performed in order. Nothing is sent before everything persisted up to then is durable. */
+/**
+ * The actions that consensus can take. They are performed in the order of the calls, and no message is sent before
+ * everything that was persisted up to then is durable.
+ */
 public interface Effects {
-    /** The rules for the block after the last one that was committed. */
+    /** Returns the rules for the block after the last one that was committed. */
     EpochRules rules();
 
     /**
-     * Casts a vote: requests its signature, and with that persists it and sends it to all. Returns false, and does nothing,
+     * Casts a vote: has it signed, writes it to the journal, and sends it to all peers. Returns false and does nothing
      * if this replica's key is not in the set, or if the vote would contradict an earlier one.
      *
      * @param signed gets the vote at most once: before this method returns, or in a later step of this epoch
@@ -40,7 +43,7 @@ public interface Effects {
     /** Casts the leader's notarize vote for its own, stored block in the same way, and sends both as a proposal. */
     boolean propose(Block block, Subject subject, Optional<Certificate> entry, Consumer<Vote> signed);
 
-    /** This replica's own votes of an epoch that are in the journal, above its floor. */
+    /** Returns this replica's own votes of an epoch that are in the journal, above its floor. */
     List<Vote> signedIn(Epoch epoch);
 
     /** Sends a vote again that was cast and persisted earlier. */
@@ -59,7 +62,8 @@ public interface Effects {
     void store(Block block);
 
     /**
-     * Called for the first proposal of a view. It is forwarded to the next leader, unless that shows that it has it.
+     * Reports the first proposal of a view. It is relayed to the next leader, who must build on it, unless that
+     * leader's vote shows that it has the block.
      */
     void seen(Proposal proposal, ValidatorIndex nextLeader);
 
@@ -72,51 +76,59 @@ public interface Effects {
     /** Requests a block, first from {@code likely} if given. Repeated calls are cheap. */
     void requestBlock(BlockId block, Optional<ValidatorIndex> likely);
 
-    /** Whether the store holds a block as final. */
+    /** Returns whether the store holds a block as final. */
     boolean isFinal(BlockId block);
 
-    /** Commits a final block. Called in height order, with the block's own finalization if it has one. */
+    /**
+     * Commits a final block. Blocks are committed in the order of their heights, each with its own finalization if it
+     * has one.
+     */
     void commit(Block block, Execution execution, Optional<Certificate> finalization, Optional<EpochStart> next);
 
-    /** The validator set of an epoch; empty if the store lacks it or cannot read it. */
+    /** Returns the validator set of an epoch, or nothing if the store lacks it or cannot read it. */
     Optional<ValidatorSet> storedSet(Epoch epoch);
 
-    /** The finalization that is stored as the proof of an epoch, if there is one and it can be read. */
+    /** Returns the finalization that is stored as the proof of an epoch, if there is one and it can be read. */
     Optional<Certificate> storedProof(Epoch epoch);
 
     /** Stores the finalization of a committed block as the proof of its epoch. See consensus.md, Epoch proofs. */
     void storeProof(Certificate finalization);
 
-    /** Called after a finalization was applied: everything up to its round is decided. */
+    /** Reports that a finalization was applied, so that every round up to its own is decided. */
     void decided(Certificate finalization);
 
-    /** Called when a view was entered. Passes pending transactions to its leader; returns whether there are any. */
+    /**
+     * Reports that a view was entered, and tells its leader about pending transactions. Returns whether there are any.
+     */
     boolean enter(Round round, ValidatorIndex leader, Optional<Certificate> by, List<Block> inFlight);
 
-    /** Pending transactions, oldest first, to fill a block from. */
+    /** Returns the pending transactions in the order in which a block should take them. */
     Iterable<Transaction> pending();
 
-    /** Reports evidence of misbehaviour; it may be known already. */
+    /** Reports evidence of misbehaviour, which may be known already. */
     void reportEvidence(Evidence evidence);
 
-    /** Called when a vote was counted for the first time. */
+    /** Reports that a vote was counted for the first time. */
     void counted(Vote vote);
 
-    /** Called when a proposal is invalid, so that the view will be nullified. */
+    /** Reports that a proposal is invalid, so that this replica will vote to nullify its view. */
     void invalid(Proposal proposal, Rejection rejection);
 
     /** Reports that a view up to the current one was nullified, and why this replica gave it up. */
     void nullified(Round round, ValidatorIndex leader, NullifyReason reason);
 
-    /** Called when a block that this replica built, with these transactions, was notarized. */
+    /** Reports that a block which this replica built with these transactions was notarized. */
     void proposalAccepted(Round round, List<Transaction> transactions);
 
-    /** Called when such a block was nullified, and more than a third of the power nullified without voting for it. */
+    /**
+     * Reports that the view of such a block was nullified, and that more than a third of the power never voted for the
+     * block.
+     */
     void proposalRejected(Round round, List<Transaction> transactions, BlockTime now);
 
     /**
-     * Called when this replica leads a round but could not execute its own block, which is a bug. The culprit must be
-     * removed from the pending transactions. Without a culprit, nothing is proposed.
+     * Reports that this replica leads a round but could not execute its own block, which is a bug. The culprit must be
+     * removed from the pending transactions. If there is no culprit, nothing is proposed.
      */
     void proposalFailed(Round round, Optional<Transaction> culprit, String reason);
 }

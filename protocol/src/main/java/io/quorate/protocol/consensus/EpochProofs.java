@@ -16,19 +16,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses each epoch's proof: the finalization whose signers are a quorum of the most earlier validator sets, so that
- * receipts can skip the epochs between. See consensus.md, Epoch proofs.
+ * Chooses the proof of each epoch. That is the finalization whose signers are a quorum of the most earlier validator
+ * sets, so that a receipt can skip the epochs between. The number of those sets is its <i>score</i>. See consensus.md,
+ * Epoch proofs.
  *
- * <p>The first quorum of every block may depend on a validator that has a new key in each epoch. So this class completes
- * finalizations with the votes that came later. Any block of the epoch will do, because a leader can keep others from
- * voting for its own block. A late vote from its author is verified only if it makes a better proof, which happens a
- * few times in an epoch at most. Nothing is verified, stored or sent while keys and powers stay the same.
+ * <p>The first quorum of every block may depend on a validator that has a new key in each epoch. So this class
+ * completes finalizations with the votes that came later. Any block of the epoch will do, because a leader can keep
+ * others from voting for its own block. A late vote from its author is verified only if it raises the score, which
+ * happens a few times in an epoch at most. Nothing is verified, stored or sent while keys and powers stay the same.
  */
 final class EpochProofs {
     /** Late votes are compared in the current epoch and the one before it. */
     private static final int OPEN_EPOCHS = 2;
 
-    /** In one of this many views, late votes are relayed. It is prime, so that these views rarely share one leader. */
+    /**
+     * Late votes are relayed in one of this many views. The number is prime, so that these views rarely have the same
+     * leader.
+     */
     private static final int RELAY_PERIOD = 11;
 
     private final Effects effects;
@@ -38,7 +42,7 @@ final class EpochProofs {
         this.effects = effects;
     }
 
-    /** Called when an epoch begins, or the replica starts in it. */
+    /** Begins the search for an epoch, when the epoch begins or the replica starts in it. */
     void begin(EpochState epoch) {
         if (searches.size() == OPEN_EPOCHS) {
             searches.removeFirst().addLateVotes();
@@ -46,14 +50,17 @@ final class EpochProofs {
         searches.addLast(new Search(epoch));
     }
 
-    /** Considers a verified certificate as it is. Only the finalization of a block that is committed can be a proof. */
+    /**
+     * Makes a verified certificate the proof if it has a higher score. Only the finalization of a committed block can
+     * be a proof.
+     */
     void consider(Certificate certificate) {
         searchFor(certificate.subject()).ifPresent(search -> search.consider(certificate));
     }
 
     /**
-     * The votes of an unverified certificate that are not held, if they would make a better proof. The caller verifies
-     * them, and counts them like any others.
+     * Returns the votes of an unverified certificate that are not held, if they would make a better proof. The caller
+     * verifies them, and counts them like any others.
      */
     List<Vote> missingVotes(Certificate certificate) {
         return searchFor(certificate.subject())
@@ -62,8 +69,8 @@ final class EpochProofs {
     }
 
     /**
-     * Whether a late vote should be verified and relayed, as the proof of its epoch is incomplete. Validators behind sentry
-     * nodes get each other's late votes in no other way.
+     * Returns whether a late vote should be verified and relayed, because the proof of its epoch can still improve.
+     * Validators behind sentry nodes get each other's late votes in no other way.
      */
     boolean isWorthRelaying(Vote vote) {
         return vote.subject().view().number() % RELAY_PERIOD == 1
@@ -117,7 +124,10 @@ final class EpochProofs {
     /** The search for the proof of one epoch. */
     private final class Search {
         private final EpochState epoch;
-        /** The sets of which some quorums of this epoch may be a quorum, and others not. */
+        /**
+         * The earlier sets that can tell finalizations apart: some quorums of this epoch may be a quorum of such a set,
+         * and others not.
+         */
         private final List<EarlierSet> earlier = new ArrayList<>();
         /** The score of the stored proof. */
         private long best;
@@ -182,7 +192,10 @@ final class EpochProofs {
                     : List.of();
         }
 
-        /** False also for a vote that the tally would not keep, which would be verified each time that it is sent. */
+        /**
+         * Returns whether a vote is missing and would be kept. A vote that the tally would drop does not count, or it
+         * would be verified each time that it is sent.
+         */
         boolean lacks(Vote vote) {
             View view = vote.subject().view();
             return epoch.admits(view)

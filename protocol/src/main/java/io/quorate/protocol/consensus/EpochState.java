@@ -49,7 +49,7 @@ final class EpochState {
         return rules.parameters();
     }
 
-    /** Whether this node can execute the blocks of this epoch. If not, it takes no part in it. */
+    /** Returns whether this node can execute the blocks of this epoch. If not, it takes no part in it. */
     boolean isSupported() {
         return rules.isSupported();
     }
@@ -66,7 +66,7 @@ final class EpochState {
         return self;
     }
 
-    /** Called if the replica's key becomes known during the epoch. */
+    /** Makes this replica a validator, if its key becomes known only during the epoch. */
     void voteWith(PublicKey key) {
         self = set().indexOf(key);
     }
@@ -97,12 +97,12 @@ final class EpochState {
         current = view;
     }
 
-    /** Called when the epoch ends. From now on its state only serves to compare late votes. */
+    /** Frees the proposals when the epoch ends. From now on its state serves only to compare late votes. */
     void end() {
         views.values().forEach(ViewState::forgetProposal);
     }
 
-    /** The view of the highest finalization applied; 0 at the epoch's start. */
+    /** Returns the view of the highest finalization that was applied, which is 0 at the start of the epoch. */
     View finalized() {
         return finalized;
     }
@@ -111,23 +111,29 @@ final class EpochState {
     void finalize(View view) {
         CoreInvariant.FINALIZED_VIEW_RISES.require(!view.isBefore(finalized), view);
         finalized = view;
-        // Views within a window below finality are kept, to compare late votes.
+        // One window of views below finality is kept, because a late vote may still prove an equivocation there.
         View keep = view.number() > ConsensusConfig.WINDOW ? view.plus(-ConsensusConfig.WINDOW) : View.ZERO;
         views.headMap(keep, false).clear();
     }
 
-    /** The highest view in which this replica signs nothing any more: it is final, or below the window. */
+    /**
+     * Returns the highest closed view. A view is closed if it is final or below the window, and this replica then signs
+     * nothing in it.
+     */
     View closed() {
         View left = new View(Math.max(0, current.number() - ConsensusConfig.WINDOW - 1));
         return left.isAfter(finalized) ? left : finalized;
     }
 
-    /** Whether votes and proposals of a view are accepted. See consensus.md, Windows. */
+    /** Returns whether votes and proposals of a view are accepted. See consensus.md, Windows. */
     boolean admits(View view) {
         return keeps(view) && Math.abs(view.number() - current.number()) <= ConsensusConfig.WINDOW;
     }
 
-    /** Whether votes of a view are still compared: those above finality, and within a window below. */
+    /**
+     * Returns whether the votes of a view are still compared for equivocation. They are above finality, and for one
+     * window below it.
+     */
     boolean keeps(View view) {
         return view.number() >= 1 && view.number() > finalized.number() - ConsensusConfig.WINDOW;
     }
@@ -136,7 +142,7 @@ final class EpochState {
         return views.computeIfAbsent(view, v -> new ViewState(v, set()));
     }
 
-    /** The number of known views. */
+    /** Returns the number of known views. */
     int size() {
         return views.size();
     }
@@ -145,40 +151,40 @@ final class EpochState {
         return Optional.ofNullable(views.get(view));
     }
 
-    /** The known views above the highest finalization, lowest first. */
+    /** Returns the known views above the highest finalization, lowest first. */
     Collection<ViewState> undecided() {
         return views.tailMap(finalized, false).values();
     }
 
-    /** The known views above the highest finalization, highest first. */
+    /** Returns the known views above the highest finalization, highest first. */
     Collection<ViewState> undecidedNewestFirst() {
         return views.tailMap(finalized, false).descendingMap().values();
     }
 
-    /** The known views above the highest finalization up to a view, that one included. */
+    /** Returns the known views above the highest finalization up to a view, that one included. */
     Collection<ViewState> undecidedUpTo(View view) {
         return views.subMap(finalized, false, view, true).values();
     }
 
-    /** The undecided views whose votes and proposals are accepted, lowest first; a copy. */
+    /** Returns a copy of the undecided views whose votes and proposals are accepted, lowest first. */
     Collection<ViewState> open() {
         return views.tailMap(closed(), false).values().stream()
                 .takeWhile(state -> admits(state.view()))
                 .toList();
     }
 
-    /** The past views within a window below the current one, lowest first. */
+    /** Returns the past views within a window below the current one, lowest first. */
     Collection<ViewState> pastViews() {
         View lowest = current.number() > ConsensusConfig.WINDOW ? current.plus(-ConsensusConfig.WINDOW) : View.ZERO;
         return views.subMap(lowest, current).values();
     }
 
-    /** The known views from {@code view} on, lowest first. */
+    /** Returns the known views from {@code view} on, lowest first. */
     Collection<ViewState> from(View view) {
         return views.tailMap(view, true).values();
     }
 
-    /** The known views after {@code view}, lowest first. */
+    /** Returns the known views after {@code view}, lowest first. */
     Collection<ViewState> after(View view) {
         return views.tailMap(view, false).values();
     }
@@ -187,10 +193,11 @@ final class EpochState {
         return known(view).map(ViewState::isNullified).orElse(false);
     }
 
-    /** The block of a view for which this replica holds a notarization or finalization. */
+    /** Returns the block of a view for which this replica holds a notarization or finalization. */
     Optional<BlockId> certifiedBlock(View view) {
         if (view.number() == 0) {
-            // consensus.md, Propose: view 0 stands for the last block of the epoch before
+            // consensus.md, Propose: view 0 stands for the last block of the previous epoch, which is final and needs
+            // no certificate.
             return Optional.of(start.block());
         }
         return known(view)
@@ -198,7 +205,7 @@ final class EpochState {
                 .map(certificate -> certificate.subject().block());
     }
 
-    /** The highest view strictly between {@code parent} and {@code child} without a nullification. */
+    /** Returns the highest view strictly between {@code parent} and {@code child} without a nullification. */
     Optional<View> missingNullification(View parent, View child) {
         for (View view = child.plus(-1); view.isAfter(parent); view = view.plus(-1)) {
             if (!isNullified(view)) {
@@ -208,7 +215,7 @@ final class EpochState {
         return Optional.empty();
     }
 
-    /** Whether a header is that of the epoch's last block. See consensus.md, Epochs. */
+    /** Returns whether a header is that of the epoch's last block. See consensus.md, Epochs. */
     boolean isLast(BlockHeader header) {
         return header.epoch().equals(epoch()) && isLastAt(header.time());
     }
@@ -217,7 +224,7 @@ final class EpochState {
         return !start.time().plus(parameters().epochDuration()).isAfter(time);
     }
 
-    /** The held certificates of a view, in the order of their kinds. */
+    /** Returns the held certificates of a view, in the order of their kinds. */
     List<Certificate> certificates(View view) {
         return known(view).stream()
                 .flatMap(state -> Arrays.stream(VoteKind.values()).flatMap(kind -> state.certificate(kind).stream()))

@@ -22,43 +22,44 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds contradicting votes and certificates, and reports them as evidence. It covers the views of the current epoch,
- * down to a window below finality, and of the previous epoch. See consensus.md, Evidence.
+ * Finds votes and certificates that contradict each other, and reports them as evidence. It covers the views of the
+ * current epoch down to one window below finality, and those of the previous epoch. See consensus.md, Evidence.
  *
- * <p>Besides counted votes it looks at late votes and at the signatures in certificates. These enter the view's tally,
- * so that later votes are compared with them. They affect voting in one way only: a leader may be found to have
- * equivocated.
+ * <p>An equivocating validator sends its two votes to different peers, so the second often arrives late or inside a
+ * certificate. This class therefore also looks at late votes and at the signatures in certificates. They enter the
+ * tally of their view, so that later votes are compared with them. They affect voting in only one way: a replica does
+ * not vote to finalize a view whose leader has equivocated.
  */
 final class EquivocationDetector {
-    /** Maximum number of contradicting votes that are sent in answer to one status. */
+    /** The maximum number of contradicting votes that are sent in answer to one status. */
     private static final int MAX_VOTES_PER_RESPONSE = 8;
 
     private final Effects effects;
     private Optional<EpochState> ended = Optional.empty();
     /** Whether evidence of a view that was not entered yet waits to be reported. */
     private boolean hasDeferred;
-    /** Offset of the next status into the dissent, if it does not fit into one status. */
+    /** The position in the dissent at which the next status continues, if the dissent does not fit into one status. */
     private int dissentOffset;
 
     EquivocationDetector(Effects effects) {
         this.effects = effects;
     }
 
-    /** Called when an epoch ends; its late votes are still compared. */
+    /** Keeps the state of an epoch that has ended, so that its late votes are still compared. */
     void ended(EpochState epoch) {
         ended = Optional.of(epoch);
     }
 
     /**
-     * Whether a view was not entered yet, so that its evidence must wait. Views of an ended epoch are never in the
-     * future.
+     * Returns whether a view was not entered yet, so that its evidence must wait. Views of an ended epoch are never in
+     * the future.
      */
     private boolean isFuture(EpochState epoch, ViewState state) {
         boolean over = ended.filter(last -> last.epoch().equals(epoch.epoch())).isPresent();
         return !over && state.view().isAfter(epoch.current());
     }
 
-    /** The epoch state that a vote or certificate is compared with, if its view is still kept. */
+    /** Returns the epoch state that a vote or certificate is compared with, if its view is still kept. */
     private Optional<EpochState> epochOf(EpochState current, Subject subject) {
         Optional<EpochState> of = subject.round().epoch().equals(current.epoch())
                 ? Optional.of(current)
@@ -66,7 +67,10 @@ final class EquivocationDetector {
         return of.filter(epoch -> epoch.keeps(subject.view()));
     }
 
-    /** Called for each new vote; {@code found} is the evidence that the tally gave before the vote was added. */
+    /**
+     * Reports what a new vote proves. The argument {@code found} is the evidence that the tally gave before the vote
+     * was added. An unverified vote that contradicts the new one is verified now.
+     */
     void onCounted(EpochState epoch, ViewState state, Vote vote, Optional<Evidence> found) {
         found.ifPresent(evidence -> report(epoch, state, evidence));
         state.takeContradicting(vote.validator(), vote.subject()).ifPresent(unchecked -> {
@@ -77,7 +81,10 @@ final class EquivocationDetector {
         });
     }
 
-    /** Called for a verified vote of the ended epoch. Votes of the current epoch are counted instead. */
+    /**
+     * Compares a verified vote of the previous epoch with the held ones. Votes of the current epoch are counted
+     * instead.
+     */
     void onLateVote(Vote vote) {
         ended.filter(epoch -> epoch.epoch().equals(vote.subject().round().epoch()))
                 .filter(epoch -> epoch.admits(vote.subject().view()))
@@ -91,8 +98,8 @@ final class EquivocationDetector {
             epoch.known(certificate.view())
                     .flatMap(state -> onCertified(epoch, state, certificate))
                     .ifPresent(evidence -> proven.addAll(evidence.accused()));
-            // Certificates of future views are compared, since they let this replica enter the view after. Those of
-            // views below the window are not: no more votes of these are accepted.
+            // The votes in a certificate of a future view are compared, because the certificate moves this replica
+            // there. Those of views below the window are not, because no further votes of such views are accepted.
             if (epoch.admits(certificate.view()) || certificate.view().isAfter(epoch.current())) {
                 for (Vote vote : certificate.votes()) {
                     if (proven.contains(vote.validator())) {
@@ -106,9 +113,11 @@ final class EquivocationDetector {
         });
     }
 
-    /** Compares a new certificate with those held; returns and reports the evidence, if there is any. */
+    /**
+     * Compares a new certificate with the held ones. If two contradict each other, it reports and returns the evidence.
+     */
     Optional<Evidence> onCertified(EpochState epoch, ViewState state, Certificate certificate) {
-        // validators.md, Faults: Collusion
+        // validators.md, Faults: everybody who signed two contradicting certificates is guilty of collusion.
         Optional<Evidence> proven = Stream.of(VoteKind.values())
                 .flatMap(kind -> state.certificate(kind).stream())
                 .flatMap(held -> Evidence.of(held, certificate).stream())
@@ -129,9 +138,10 @@ final class EquivocationDetector {
         }
     }
 
-    /** Whether an unverified vote is new and contradicts a held one, so that it has to be verified. */
+    /** Returns whether an unverified vote is new and contradicts a held one, so that it has to be verified. */
     boolean contradicts(EpochState current, Vote vote) {
-        // A vote that is not kept would be verified each time that it is sent, and on the replica's thread.
+        // Only a vote that the tally would keep is verified. Any other would be verified each time that it is sent, and
+        // on the replica's thread.
         return epochOf(current, vote.subject())
                 .filter(epoch -> epoch.admits(vote.subject().view()))
                 .flatMap(epoch -> epoch.known(vote.subject().view()))
@@ -142,7 +152,7 @@ final class EquivocationDetector {
                 .isPresent();
     }
 
-    /** The votes in an unverified certificate that have to be verified, since they contradict held ones. */
+    /** Returns the votes in an unverified certificate that have to be verified, since they contradict held ones. */
     List<Vote> contradicting(EpochState current, Certificate certificate) {
         boolean any = tally(current, certificate.subject())
                 .filter(tally -> tally.contradicting(certificate.subject()).count() > 0)
@@ -161,7 +171,8 @@ final class EquivocationDetector {
     }
 
     /**
-     * The votes of past views for subjects that got no quorum. If there are too many, each call returns the next part.
+     * Returns the dissent: the votes of past views for subjects that got no quorum. If there are too many for one
+     * status, each call returns the next part.
      */
     List<VoteHoldings> dissent(EpochState current) {
         List<VoteHoldings> dissent = new ArrayList<>();
@@ -172,7 +183,7 @@ final class EquivocationDetector {
         if (dissent.size() <= Status.MAX_DISSENT) {
             return dissent;
         }
-        // In turns, so that a validator that casts many odd votes cannot hide those of others.
+        // The list is rotated, so that a validator that casts many odd votes cannot hide those of others.
         Collections.rotate(dissent, -(dissentOffset % dissent.size()));
         dissentOffset = (dissentOffset + Status.MAX_DISSENT) % dissent.size();
         return dissent.subList(0, Status.MAX_DISSENT);
@@ -182,7 +193,7 @@ final class EquivocationDetector {
         epoch.pastViews().forEach(state -> dissent.addAll(state.tally().dissent()));
     }
 
-    /** A few held votes that contradict those a peer reports. The peer holds the other half of each proof. */
+    /** Returns a few held votes that contradict those a peer reports. The peer holds the other half of each proof. */
     List<Vote> conflictingVotes(EpochState current, List<VoteHoldings> dissent) {
         List<Vote> votes = new ArrayList<>();
         for (VoteHoldings reported : dissent) {
@@ -223,7 +234,7 @@ final class EquivocationDetector {
                 .ifPresent(state -> state.remember(new ViewState.Unchecked(vote, check)));
     }
 
-    /** Called when a view was entered: reports the deferred evidence of all views up to it. */
+    /** Reports the deferred evidence of all views up to the one that was just entered. */
     void onEntered(EpochState epoch) {
         if (!hasDeferred) {
             return;
@@ -249,11 +260,12 @@ final class EquivocationDetector {
         }
     }
 
-    /** Called with a leader's notarize vote and its block, to report an invalid proposal. */
+    /** Reports the leader if the block that it has voted for has a flaw that can be proven to others. */
     void onProposal(EpochState epoch, ViewState state, Vote vote, CheckedBlock block) {
         block.evidenceFor(vote).filter(evidence -> state.markLeaderGuilty()).ifPresent(evidence -> {
             if (isFuture(epoch, state)) {
-                // A proposal is received only once, so evidence from a leader that proposes early must be kept.
+                // A proposal is received only once, so the evidence against a leader that proposes early is kept until
+                // its view begins.
                 state.keepLeaderEvidence(evidence);
                 defer(state);
             } else {
@@ -263,14 +275,16 @@ final class EquivocationDetector {
     }
 
     private void report(EpochState epoch, ViewState state, Evidence evidence) {
-        // A notarize contradicts only another notarize, so looking at the first vote is enough.
+        // A notarize vote contradicts only another notarize vote, so the first vote shows whether these are two
+        // proposals.
         if (evidence.misbehaviour() != Misbehaviour.INVALID_PROPOSAL
                 && evidence.votes().get(0).subject().kind() == VoteKind.NOTARIZE
                 && evidence.accused().contains(epoch.leader(state.view()))) {
             state.recordLeaderEquivocated();
         }
         if (isFuture(epoch, state)) {
-            // validators.md: evidence of future rounds is never pooled
+            // validators.md: evidence of a future round is never pooled, so it waits until this replica enters that
+            // view.
             defer(state);
         } else {
             effects.reportEvidence(evidence);

@@ -13,28 +13,37 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Applies finalizations: executes and commits the blocks up to the finalized one, once all of them are here. */
+/**
+ * Applies finalizations. Once the finalized block and all its ancestors are here, this class executes and commits them
+ * in order.
+ */
 final class Finalizer {
     /**
-     * Maximum work of one step, in operations: a fraction of a second. A replica that is behind may have thousands of
-     * blocks to commit. It must send messages and answer timers meanwhile.
+     * The maximum work of one step, in operations, which takes a fraction of a second. A replica that is behind may
+     * have thousands of blocks to commit, and must still send messages and answer timers meanwhile.
      */
     private static final int MAX_STEP_WORK = 10_000;
 
     /** The work of a block without operations. */
     private static final int BLOCK_WORK = 100;
 
-    /** Results of this size count like one operation, since a step holds results and events until it ends. */
+    /**
+     * This many bytes of results count as one operation, because a step keeps its results and events in memory until it
+     * ends.
+     */
     private static final int BYTES_PER_WORK_UNIT = 4_096;
 
     private final ConsensusConfig config;
     private final BlockTree tree;
     private final Effects effects;
     private final EmptyBlockRate emptyBlocks;
-    /** Finalizations that are not applied yet, by view. None may be dropped: its view holds it too, so it would not be added again. */
+    /**
+     * The finalizations that are not applied yet, by view. None may be dropped: the state of its view holds it too, so
+     * a copy that arrived later would be ignored as known.
+     */
     private final TreeMap<View, Certificate> waiting = new TreeMap<>();
 
-    /** Work of the current step. */
+    /** The work that the current step has done. */
     private int work;
 
     private boolean limited;
@@ -48,21 +57,24 @@ final class Finalizer {
         this.emptyBlocks = emptyBlocks;
     }
 
-    /** Called when a step of the replica begins. */
+    /** Resets the work, because a new step of the replica begins. */
     void beginStep() {
         work = 0;
         continues = false;
     }
 
     /**
-     * Limits the work of steps from now on. Until then the journal is restored, and no step may end before: the
-     * certificates of the next epoch would be dropped.
+     * Limits the work of each step from now on. There is no limit while the journal is restored: if a block at the end
+     * of an epoch were left for later, the journal's certificates of the next epoch would be dropped.
      */
     void limitSteps() {
         limited = true;
     }
 
-    /** Whether this step has committed as much as it may, and more may follow. If so, the next step goes on at once. */
+    /**
+     * Returns whether this step has committed as much as it may while finalizations still wait. In that case it arms a
+     * timer, so that the next step continues at once.
+     */
     boolean isStepFull() {
         if (limited && work >= MAX_STEP_WORK && !waiting.isEmpty() && !continues) {
             continues = true;
@@ -79,7 +91,7 @@ final class Finalizer {
         waiting.clear();
     }
 
-    /** The highest finalization that is not applied yet. */
+    /** Returns the highest finalization that is not applied yet. */
     Optional<Certificate> target() {
         return waiting.isEmpty()
                 ? Optional.empty()
@@ -89,7 +101,7 @@ final class Finalizer {
     /** Applies one finalization, if its blocks are here. */
     Applied applyOne(EpochState epoch) {
         if (config.hasReachedHalt(tree.head().height()) || !epoch.isSupported()) {
-            // Blocks above the halt height may need the next software version, and those of an upgrade do.
+            // This software must not execute the next block: it is above the halt height, or needs an upgrade.
             return Applied.NOTHING;
         }
         waiting.headMap(epoch.finalized(), true).clear();
@@ -101,7 +113,7 @@ final class Finalizer {
             BlockTree.Path path = tree.path(block);
             if (block.equals(tree.head().id())
                     || (path.missing().equals(Optional.of(block)) && effects.isFinal(block))) {
-                // The block is final already, through a descendant or in an earlier view: only the finalized view
+                // The block is final already, through a descendant or an earlier view, so only the finalized view
                 // changes.
                 return applied(epoch, certificate, Optional.empty());
             }
@@ -119,7 +131,8 @@ final class Finalizer {
     }
 
     /**
-     * The lowest waiting finalization, which is applied next, and the highest, which shows which blocks are missing.
+     * Returns the lowest waiting finalization, which is applied next, and the highest, which shows which blocks are
+     * missing.
      */
     private List<Certificate> lowestAndHighest() {
         return switch (waiting.size()) {
@@ -149,7 +162,8 @@ final class Finalizer {
             }
             BlockTree.Result result = tree.execute(block.id(), new BlockRules(config, epoch));
             if (!(result instanceof BlockTree.Result.Valid valid)) {
-                // consensus.md, Blocks and execution: a root that then differs from its header stops the node
+                // consensus.md, Blocks and execution: a quorum has finalized this block, so it cannot be rejected any
+                // more. This node's state differs from theirs, and it must stop rather than serve that state.
                 throw new IllegalStateException(
                         "this node's result of block " + block.height() + " differs from the certified one ("
                                 + (result instanceof BlockTree.Result.Invalid invalid
@@ -185,7 +199,8 @@ final class Finalizer {
         if (epoch.known(certificate.view())
                 .flatMap(state -> state.certificate(VoteKind.NOTARIZE))
                 .isEmpty()) {
-            // consensus.md, Finalization: its notarization is fetched too
+            // consensus.md, Finalization: the finalization has overtaken the notarization of its view, which is
+            // therefore requested.
             effects.requestCertificates(certificate.round(), Optional.empty());
         }
         return new Applied(Optional.of(certificate), next);

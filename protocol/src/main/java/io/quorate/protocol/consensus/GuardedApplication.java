@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Wraps the application and turns its unexpected exceptions and errors, such as stack overflows, into an invalid block, so that a bug triggered by one
- * transaction does not stop every validator at once. If the block is final nevertheless, the finalizer stops the node.
- * Storage failures are passed through.
+ * Wraps the application, and turns its unexpected exceptions and errors, such as a stack overflow, into a rejection. A
+ * bug that one transaction triggers would otherwise stop every validator at once. If the block becomes final
+ * nevertheless, {@link Finalizer} stops the node. A storage failure passes through, because it says nothing about the
+ * block.
  */
 public record GuardedApplication(Application application) implements Application {
 
@@ -39,7 +40,8 @@ public record GuardedApplication(Application application) implements Application
     }
 
     private static Outcome executed(Supplier<Outcome> execution) {
-        // consensus.md, Blocks and execution: an internal failure while executing a proposal makes it invalid
+        // consensus.md, Blocks and execution: an internal failure while a proposal is executed makes that proposal
+        // invalid.
         try {
             return execution.get();
         } catch (StorageException e) {

@@ -17,10 +17,10 @@ import java.util.function.Predicate;
  * dropped.
  */
 final class LatencyTracker {
-    /** Number of final views whose latency is kept. */
+    /** The number of final views whose latency is kept. */
     private static final int MAX_SAMPLES = 16;
 
-    /** Measurements of views that are not final yet. If there are too many, the lowest view is dropped. */
+    /** The measurements of views that are not final yet. If there are too many, that of the lowest view is dropped. */
     private final TreeMap<View, Sample> open = new TreeMap<>();
 
     private final Deque<Duration> last = new ArrayDeque<>();
@@ -31,7 +31,10 @@ final class LatencyTracker {
         private final Duration base;
         private final TimeoutPolicy.Timeouts timeouts;
         private BlockTime start;
-        /** Half the time from the start to the notarization; negative until there is one. */
+        /**
+         * The delay of one message: half the time from the start to the notarization, which takes a proposal and a
+         * vote. It is negative until there is a notarization.
+         */
         private Duration delay = Duration.ofMillis(-1);
 
         Sample(Duration base, TimeoutPolicy.Timeouts timeouts, BlockTime start) {
@@ -41,18 +44,18 @@ final class LatencyTracker {
         }
     }
 
-    /** Starts with the Delta of the epoch, which is also the minimum. */
+    /** Creates a tracker whose estimate begins at the Delta of the epoch, and never falls below it. */
     LatencyTracker(Duration minDelta) {
         this.minDelta = minDelta;
         this.delta = minDelta;
     }
 
-    /** The current estimate of Delta, from which timeouts are computed. */
+    /** Returns the current estimate of Delta, from which timeouts are computed. */
     Duration delta() {
         return delta;
     }
 
-    /** Called when a view is entered. Its timers run from {@code start}, or earlier: see {@link #startEarly}. */
+    /** Begins to measure a view. Its timers run from {@code start}, unless {@link #startEarly} moves that forward. */
     void begin(View view, TimeoutPolicy.Timeouts timeouts, BlockTime start) {
         open.put(view, new Sample(delta, timeouts, start));
         if (open.size() > ConsensusConfig.WINDOW) {
@@ -60,7 +63,7 @@ final class LatencyTracker {
         }
     }
 
-    /** Called when a view's timers are started early. */
+    /** Records that the timers of a view were started early. */
     void startEarly(View view, BlockTime now) {
         Sample sample = open.get(view);
         if (sample != null && sample.start.isAfter(now)) {
@@ -68,7 +71,7 @@ final class LatencyTracker {
         }
     }
 
-    /** Called when the notarization of a view is known. */
+    /** Ends the measurement of a view, because its notarization is known. */
     void notarized(View view, BlockTime now) {
         Sample sample = open.get(view);
         if (sample != null && sample.delay.isNegative()) {
@@ -78,7 +81,10 @@ final class LatencyTracker {
         }
     }
 
-    /** Called when all views up to {@code upTo} are decided. The latency of those that were not nullified is used. */
+    /**
+     * Updates the estimate from the views up to {@code upTo}, which are now decided. Nullified views are left out,
+     * because they measure a timeout and not the network.
+     */
     void finalized(View upTo, Predicate<View> nullified) {
         var decided = open.headMap(upTo, true);
         decided.forEach((view, sample) -> {
@@ -90,7 +96,7 @@ final class LatencyTracker {
         delta = median();
     }
 
-    /** Called when an epoch begins, with its Delta. Its views are numbered from 1 again. */
+    /** Adopts the Delta of a new epoch. Open measurements are dropped, because the views are numbered from 1 again. */
     void beginEpoch(Duration epochDelta) {
         open.clear();
         minDelta = epochDelta;

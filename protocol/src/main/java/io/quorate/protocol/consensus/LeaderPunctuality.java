@@ -6,8 +6,9 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 
 /**
- * Tracks which leaders propose blocks whose time is ahead of this replica's clock, so that nobody waits for a fast clock
- * again and again. See consensus.md, Nullify.
+ * Tracks which leaders propose <i>early</i> blocks, whose time is ahead of this replica's clock. A vote for such a
+ * block is delayed, so a leader with a fast clock would otherwise slow down every view that it leads. See consensus.md,
+ * Nullify.
  */
 final class LeaderPunctuality {
     private final ValidatorSet set;
@@ -22,7 +23,10 @@ final class LeaderPunctuality {
         this.lastView = new long[set.size()];
     }
 
-    /** Called each time a leader's proposal is validated. Only the first call in a view counts. */
+    /**
+     * Records whether a proposal was early. An early proposal is validated again later, so only the first call in a
+     * view counts.
+     */
     void record(ValidatorIndex leader, View view, boolean isEarly) {
         int index = leader.number();
         if (lastView[index] != view.number()) {
@@ -32,8 +36,8 @@ final class LeaderPunctuality {
     }
 
     /**
-     * Whether the leader's proposal in this view is early, like its last one, while those of a quorum were not. Without
-     * that quorum, this replica's own clock may be slow.
+     * Returns whether this proposal and the leader's previous one were early, while the proposals of a quorum were not.
+     * Without that quorum, it may be this replica's own clock that is slow.
      */
     boolean hasFastClock(ValidatorIndex leader, View view, ValidatorIndex self) {
         if (lastView[leader.number()] != view.number() || early[leader.number()] < 2) {

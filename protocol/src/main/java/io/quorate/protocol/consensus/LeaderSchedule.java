@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * are cached. Not thread-safe.
  */
 public final class LeaderSchedule {
-    /** Number of views, back from the latest one asked for, whose leaders are cached. */
+    /** The number of views, back from the latest one asked for, whose leaders are cached. */
     public static final int WINDOW = 4_096;
 
     private final long[] weights;
@@ -31,7 +31,10 @@ public final class LeaderSchedule {
     private final int[] ties;
 
     private final long[] led;
-    /** {@code t * w_i - led_i * W}, as 128 bits: by the rule itself always between -W and W. */
+    /**
+     * The lag of each validator, {@code t * w_i - led_i * W}, as a number of 128 bits. The rule keeps it between -W and
+     * W.
+     */
     private final long[] lagHigh;
 
     private final long[] lagLow;
@@ -57,11 +60,11 @@ public final class LeaderSchedule {
     }
 
     /**
-     * The schedule of an epoch.
+     * Creates the schedule of an epoch.
      *
-     * @param seed orders ties: the id of the epoch's view-0 block
-     * @param weights effective weights in set order
-     * @throws IllegalArgumentException if there are none, more than a set holds, or one under 1
+     * @param seed the id of the block that the epoch begins on, which decides ties
+     * @param weights the effective weights, in the order of the set
+     * @throws IllegalArgumentException if there are no weights, more than a set holds, or one below 1
      */
     public static LeaderSchedule of(Hash seed, List<Long> weights) {
         if (weights.isEmpty() || weights.size() > ValidatorSet.LIMIT) {
@@ -95,8 +98,8 @@ public final class LeaderSchedule {
     }
 
     /**
-     * The leader of a view. It computes all leaders from the latest view asked for, so callers must not ask for views
-     * far in the future.
+     * Returns the leader of a view. It computes all leaders from the latest view asked for, so callers must not ask for
+     * views far in the future.
      *
      * @throws IllegalArgumentException for view 0, which has no leader, and for a view below the {@link #WINDOW}
      */
@@ -118,7 +121,7 @@ public final class LeaderSchedule {
         return (int) (view % WINDOW);
     }
 
-    // validators.md, Leaders
+    // validators.md, Leaders: this computes the leader of the next view.
     private void step() {
         int leader = -1;
         for (int i = 0; i < weights.length; i++) {
@@ -141,21 +144,21 @@ public final class LeaderSchedule {
     }
 
     /**
-     * Whether {@code a} has the earlier deadline: (led_a + 1) / w_a < (led_b + 1) / w_b, or equal and first by the
-     * seed.
+     * Returns whether {@code a} has an earlier deadline than {@code b}, that is, whether {@code (led_a + 1) / w_a <
+     * (led_b + 1) / w_b}. The seed decides between equal deadlines.
      */
     private boolean isBefore(int a, int b) {
         int byDeadline = compareProducts(led[a] + 1, weights[b], led[b] + 1, weights[a]);
         return byDeadline != 0 ? byDeadline < 0 : ties[a] < ties[b];
     }
 
-    /** Compares {@code a * b} with {@code c * d}, exactly; none is negative. */
+    /** Compares {@code a * b} with {@code c * d} without overflow. No argument may be negative. */
     private static int compareProducts(long a, long b, long c, long d) {
         int byHigh = Long.compare(Math.multiplyHigh(a, b), Math.multiplyHigh(c, d));
         return byHigh != 0 ? byHigh : Long.compareUnsigned(a * b, c * d);
     }
 
-    /** The carry of an unsigned 64-bit sum, given one of the two summands. */
+    /** Returns the carry of an unsigned 64-bit sum, given one of the two summands. */
     private static long carry(long sum, long part) {
         return Long.compareUnsigned(sum, part) < 0 ? 1 : 0;
     }

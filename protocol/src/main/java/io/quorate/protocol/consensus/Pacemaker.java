@@ -19,13 +19,18 @@ final class Pacemaker {
     private final LatencyTracker latency;
     private final Effects effects;
     private final EmptyBlockRate emptyBlocks = new EmptyBlockRate();
-    /** For each validator, the latest round for which it forwarded transactions to this replica. */
+    /**
+     * For each validator, the round of its latest pass, by which it told this replica that transactions are pending.
+     */
     private final TreeMap<ValidatorIndex, Round> forwarded = new TreeMap<>();
 
     private Duration blockInterval;
     private TimeoutPolicy policy;
     private TimeoutPolicy.Timeouts timeouts;
-    /** Whether this leader knows of pending transactions, so that validators may be waiting for its proposal. */
+    /**
+     * Whether this replica leads the view and knows of pending transactions. Other validators may then have started
+     * their timers.
+     */
     private boolean awaited;
 
     private boolean intervalOver;
@@ -41,10 +46,12 @@ final class Pacemaker {
     }
 
     /**
-     * Begins the current view, also after a restart; {@code finalized} is the view of the highest known finalization.
+     * Arms the timers of the current view, also after a restart. The argument {@code finalized} is the view of the
+     * highest known finalization.
      */
     void begin(Round round, boolean leads, View finalized, BlockTime now) {
-        // consensus.md, Timers and Idle
+        // consensus.md, Timers and Idle: a leader without transactions waits for one block interval, so both timeouts
+        // begin only after it.
         timeouts = new TimeoutPolicy(latency.delta()).timeouts(round.view(), finalized);
         latency.begin(round.view(), timeouts, now.plus(blockInterval));
         timersStarted = false;
@@ -59,8 +66,8 @@ final class Pacemaker {
     }
 
     /**
-     * Starts the view's timers now instead of after the block interval, since a transaction is pending. While empty blocks
-     * come too fast the leader may wait, so the timers stay as they are.
+     * Starts the timers of the view now instead of after the block interval, because a transaction is pending. While
+     * empty blocks come too fast, the leader is allowed to wait, so the timers then stay as they are.
      */
     void startTimers(Round round, BlockTime now) {
         boolean start = !timersStarted && emptyBlocks.allowsEarlyTimers();
@@ -72,18 +79,21 @@ final class Pacemaker {
         }
     }
 
-    /** Measures message latency, on which the timeouts are based. */
+    /** Returns the measure of message latency on which the timeouts are based. */
     LatencyTracker latency() {
         return latency;
     }
 
-    /** A validator forwarded transactions to this replica for a round, which may not have begun. */
+    /** Records a validator's pass for a round, which may not have begun here. */
     void onForwarded(ValidatorIndex validator, Round round) {
-        // consensus.md, Idle: counts even if it arrives before the leader enters that view
+        // consensus.md, Idle: the sender may enter the view before its leader does, so the pass is kept until then.
         forwarded.merge(validator, round, (a, b) -> a.isAfter(b) ? a : b);
     }
 
-    /** Begins an epoch: forgets which transactions were forwarded, except for the epoch's first view. */
+    /**
+     * Adopts the parameters of a new epoch. Only passes for its first view are kept, because validator indexes may have
+     * changed.
+     */
     void beginEpoch(Epoch epoch, Parameters parameters) {
         blockInterval = parameters.blockInterval();
         policy = new TimeoutPolicy(parameters.delta());
@@ -96,32 +106,35 @@ final class Pacemaker {
         return timeouts.view();
     }
 
-    /** Whether {@link #startTimers} was called in this view. */
+    /** Returns whether {@link #startTimers} was called in this view. */
     boolean areTimersStarted() {
         return timersStarted;
     }
 
-    /** Whether the leader should propose even an empty block. */
+    /** Returns whether the leader should propose even an empty block. */
     boolean isUrgent() {
         return intervalOver || (awaited && emptyBlocks.allowsEarlyBlock());
     }
 
-    /** Called when this leader learns that transactions are pending, here or at another validator. */
+    /** Records that this leader has learned of pending transactions, here or at another validator. */
     void onAwaited() {
         awaited = true;
     }
 
-    /** Called when this leader has waited for the block interval. */
+    /** Records that this leader has waited for the whole block interval. */
     void onIntervalOver() {
         intervalOver = true;
     }
 
-    /** The measure of empty blocks, which must be told of each final block. */
+    /** Returns the measure of empty blocks, which must be told of each final block. */
     EmptyBlockRate emptyBlocks() {
         return emptyBlocks;
     }
 
-    /** Schedules another check of a proposal whose block time is ahead of the clock; one timer at a time. */
+    /**
+     * Schedules another check of a proposal whose block time is ahead of the clock. Only one such timer is armed at a
+     * time.
+     */
     void scheduleRecheck(Round round, Duration delay) {
         if (!recheckArmed) {
             recheckArmed = true;

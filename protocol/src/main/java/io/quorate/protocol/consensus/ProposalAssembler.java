@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes proposals of blocks and their leaders' votes, which may arrive separately. Refuses a proposal whose header alone
- * is invalid.
+ * Joins a block and its leader's notarize vote into the proposal of a view. They usually arrive together, but the vote
+ * may be forwarded alone and the block fetched later. This class also rejects a proposal whose header alone is invalid.
  */
 final class ProposalAssembler {
     private final BlockTree tree;
@@ -35,7 +35,7 @@ final class ProposalAssembler {
     boolean adopt(EpochState epoch, ViewState state) {
         ValidatorIndex leader = epoch.leader(state.view());
         List<Subject> subjects = state.tally().subjectsOf(leader, VoteKind.NOTARIZE);
-        // If the leader equivocated, only the first of its proposals counts; it was handled when it arrived.
+        // Only the leader's first proposal counts. If two of its votes have arrived before either block, none does.
         if (state.hasProposal() || subjects.size() != 1) {
             return false;
         }
@@ -57,9 +57,7 @@ final class ProposalAssembler {
         return held.isPresent();
     }
 
-    /**
-     * Refuses the proposals of a block whose header is over the limits, in the views in which its leader voted for it.
-     */
+    /** Rejects the proposal of a view if its leader has voted for this block, whose header is over the limits. */
     void rejectIfProposed(EpochState epoch, ViewState state, CheckedBlock checked) {
         ValidatorIndex leader = epoch.leader(state.view());
         for (Subject subject : state.tally().subjectsOf(leader, VoteKind.NOTARIZE)) {

@@ -45,14 +45,16 @@ final class Proposer {
         this.budget = new BlockBudget(parameters.delta(), parameters.limits());
     }
 
-    /** Called when an epoch begins. Under other limits or another Delta, the budget starts small again. */
+    /**
+     * Adopts the parameters of a new epoch. Under other limits or another Delta, the block budget starts small again.
+     */
     void beginEpoch(Parameters parameters) {
         if (!budget.suits(parameters)) {
             budget = new BlockBudget(parameters.delta(), parameters.limits());
         }
     }
 
-    /** Called for each certificate, with the state of its view, to learn what became of this replica's own blocks. */
+    /** Learns from a certificate what became of the block that this replica proposed in its view. */
     void certified(Certificate certificate, ViewState state, BlockTime now) {
         budget.certified(certificate, now);
         if (awaited.isEmpty() || !awaited.get().round().equals(certificate.round())) {
@@ -60,7 +62,8 @@ final class Proposer {
         }
         List<Transaction> transactions = awaited.get().transactions();
         awaited = Optional.empty();
-        // consensus.md, Isolation. Without the own vote, the signer has not answered, and nobody has seen the block.
+        // consensus.md, Isolation: the senders of a rejected block become suspects. If this replica's own vote is
+        // missing, its signer never answered and nobody has seen the block, so nobody is to blame.
         if (certificate.kind() != VoteKind.NULLIFY) {
             effects.proposalAccepted(certificate.round(), transactions);
         } else if (state.own().containsKey(VoteKind.NOTARIZE) && state.isRejected()) {
@@ -70,7 +73,7 @@ final class Proposer {
 
     /** What a leader can do in its view. */
     sealed interface Plan {
-        /** Propose this block: a new one, or the epoch's last block once more. */
+        /** The leader proposes this block, which is either new or the last block of the epoch once more. */
         record Propose(Block block, View parentView) implements Plan {}
 
         /** There is nothing to propose yet. */
@@ -82,13 +85,18 @@ final class Proposer {
         /** The parent or one of its ancestors is missing. */
         record NeedsBlock(BlockId block) implements Plan {}
 
-        /** The certified parent is invalid, which needs a dishonest quorum, or the new block could not be executed. */
+        /**
+         * The leader cannot propose. Either the certified parent is invalid, which takes a dishonest quorum, or the new
+         * block could not be executed.
+         */
         record Impossible(String reason) implements Plan {}
     }
 
-    /** Decides what to propose; {@code urgent} if the leader should propose even an empty block. */
+    /** Decides what to propose. If {@code urgent} is true, the leader proposes even an empty block. */
     Plan plan(EpochState epoch, BlockTime now, Iterable<Transaction> pending, boolean urgent) {
-        // consensus.md, Propose: the highest view with a block certificate, all views above it nullified
+        // consensus.md, Propose: the parent is the block of the highest view that has a notarization or finalization.
+        // Every view above it must be nullified, because only a nullification proves that a view can never become
+        // final.
         View view = epoch.current().plus(-1);
         while (epoch.certifiedBlock(view).isEmpty()) {
             if (!epoch.isNullified(view)) {
@@ -102,7 +110,7 @@ final class Proposer {
             return new Plan.NeedsBlock(parentId);
         }
         if (config.isAboveHalt(parent.get().height())) {
-            // The others went on above the halt height, where this replica executes nothing.
+            // The others have gone on above the halt height, where this replica executes nothing.
             return new Plan.Idle();
         }
         if (tree.lacksFinalization(parentId)) {
@@ -120,8 +128,9 @@ final class Proposer {
         }
         if (epoch.isLast(parent.get().header())
                 || config.hasReachedHalt(parent.get().height())) {
-            // consensus.md, Epochs: the last block is proposed again, at once, until it is final; so is the one at the
-            // halt height
+            // consensus.md, Epochs: no block may follow the last block of an epoch, so no descendant can make it final.
+            // It is proposed again at once until it has its own finalization. The same holds for the block at the halt
+            // height.
             return new Plan.Propose(parent.get(), view);
         }
         return buildBlock(epoch, parent.get(), view, now, pending, urgent);
@@ -137,7 +146,8 @@ final class Proposer {
         BlockTime time = BlockTime.max(parent.header().time(), now);
         MerkleState state = tree.stateAfter(parent.id());
         budget.setOpenViews(epoch.current().number() - epoch.finalized().number() - 1);
-        // consensus.md, Blocks and execution: too many ancestors that are not final
+        // consensus.md, Blocks and execution: while too much is not final, the block stays empty, so that the backlog
+        // fits into the memory of every node.
         Choice choice = tree.isBacklogged(parent)
                 ? Choice.NONE
                 : choose(epoch.parameters().limits(), state, time, pending, tree.transactionsAbove(parent.id()));
@@ -154,7 +164,7 @@ final class Proposer {
                 epoch.isLastAt(time));
         Application.Outcome outcome = application.propose(state, context, chosen);
         while (outcome instanceof Application.Outcome.Invalid invalid) {
-            // An internal failure: transactions that the application refuses were not chosen.
+            // This is an internal failure, because transactions that the application rejects were not chosen.
             String reason = invalid.rejection().message();
             if (chosen.isEmpty()) {
                 return new Plan.Impossible(reason);
@@ -162,8 +172,8 @@ final class Proposer {
             if (chosen.size() == 1) {
                 effects.proposalFailed(epoch.round(), Optional.of(chosen.get(0)), reason);
             }
-            // One transaction that cannot be executed must neither stop the chain nor displace the others. So the
-            // first half is tried, until it can be executed or only the culprit is left.
+            // One transaction that cannot be executed must neither stop the chain nor displace the others. So the first
+            // half is tried again and again, until it can be executed or only the culprit is left.
             chosen = List.copyOf(chosen.subList(0, chosen.size() / 2));
             outcome = application.propose(state, context, chosen);
         }
@@ -228,7 +238,7 @@ final class Proposer {
             }
             boolean accusation = application.isAccusation(transaction);
             if (accusation && accusations == Application.MAX_ACCUSATIONS) {
-                // It waits for a later block; other transactions may still be chosen.
+                // This transaction waits for a later block, but those behind it may still be chosen.
                 continue;
             }
             int total = bytes + transaction.size();

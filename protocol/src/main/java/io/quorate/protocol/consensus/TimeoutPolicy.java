@@ -10,15 +10,15 @@ import java.time.Duration;
  * @param delta the assumed bound on delivery once the network is stable
  */
 public record TimeoutPolicy(Duration delta) {
-    /** Maximum timeout of a view. */
+    /** The maximum timeout of a view. */
     public static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Number of views without finality before the timeouts grow. */
+    /** The number of views without finality before the timeouts grow. */
     private static final int GRACE_VIEWS = 3;
 
     private static final BigInteger MAX_TIMEOUT_NANOS = BigInteger.valueOf(MAX_TIMEOUT.toNanos());
 
-    /** From here on even a base of one nanosecond, times 1.5^k, is over {@link #MAX_TIMEOUT}. */
+    /** From this exponent on, even a base of one nanosecond grows beyond {@link #MAX_TIMEOUT}. */
     private static final int MAX_EXPONENT = 60;
 
     /**
@@ -42,7 +42,7 @@ public record TimeoutPolicy(Duration delta) {
     public record Timeouts(Duration leader, Duration view, Duration between) {}
 
     /**
-     * The timeouts of a view.
+     * Returns the timeouts of a view.
      *
      * @param entered the view that is entered
      * @param finalized the view of the highest known finalization, {@link View#ZERO} at the epoch's start
@@ -52,23 +52,27 @@ public record TimeoutPolicy(Duration delta) {
         return new Timeouts(scaled(2, k), scaled(3, k), scaled(1, k));
     }
 
-    /** The exponent: the views since the last finality, less 3, at least 0. */
+    /**
+     * Returns the exponent by which the timeouts grow: the number of views since the last finality, minus the views of
+     * grace, and at least 0.
+     */
     static long backoffExponent(View entered, View finalized) {
-        // consensus.md, Timers: both are at least 0, so the difference does not overflow
+        // consensus.md, Timers: the timeouts grow until views succeed again. Neither view is negative, so the
+        // difference cannot overflow.
         return Math.max(0, entered.number() - finalized.number() - GRACE_VIEWS);
     }
 
-    /** The interval at which a replica repeats its messages in a view: Delta. */
+    /** Returns the interval at which a replica repeats its messages in a view: Delta. */
     public Duration retry() {
         return delta;
     }
 
-    /** The delay before a certificate is relayed: Delta/4. */
+    /** Returns the delay before a certificate is relayed: Delta/4. */
     public Duration relay() {
         return delta.dividedBy(4);
     }
 
-    /** {@code factor * Delta * 1.5^k}, rounded down to a nanosecond, at most {@link #MAX_TIMEOUT}. */
+    /** Returns {@code factor * Delta * 1.5^k}, rounded down to a nanosecond and capped at {@link #MAX_TIMEOUT}. */
     private Duration scaled(int factor, long k) {
         int power = (int) Math.min(k, MAX_EXPONENT);
         BigInteger nanos = BigInteger.valueOf(delta.toNanos())

@@ -65,7 +65,10 @@ final class ViewState {
         return tally;
     }
 
-    /** Whether this replica cast a vote of this kind in this view. One that waits for its signature counts. */
+    /**
+     * Returns whether this replica has cast a vote of this kind in this view. A vote that still waits for its signature
+     * counts.
+     */
     boolean sent(VoteKind kind) {
         return own.containsKey(kind) || requested.contains(kind);
     }
@@ -75,18 +78,20 @@ final class ViewState {
         requested.add(kind);
     }
 
-    /** Whether a vote of this kind may still be cast: none was, and no signature was refused. */
+    /**
+     * Returns whether a vote of this kind may still be cast: none was cast, and the safety rules have rejected none.
+     */
     boolean canSend(VoteKind kind) {
         return !sent(kind) && !refused.contains(kind);
     }
 
-    /** Records that signing a vote of this kind was refused, so that it is not tried again. */
+    /** Records that the safety rules have rejected a vote of this kind, so that it is not tried again. */
     void recordRefused(VoteKind kind) {
         requested.remove(kind);
         refused.add(kind);
     }
 
-    /** This replica's own votes in this view. */
+    /** Returns this replica's own votes in this view. */
     Map<VoteKind, Vote> own() {
         return own;
     }
@@ -95,17 +100,17 @@ final class ViewState {
         own.put(vote.subject().kind(), vote);
     }
 
-    /** The leader's first proposal; empty again once the view is over. */
+    /** Returns the leader's first proposal, until the view is over. */
     Optional<Proposal> proposal() {
         return proposal;
     }
 
-    /** Whether a proposal was recorded, even if it was forgotten since. */
+    /** Returns whether a proposal was recorded, even if it was forgotten since. */
     boolean hasProposal() {
         return proposed;
     }
 
-    /** Whether a proposal was seen. After a restart, this replica's own notarize vote shows it. */
+    /** Returns whether a proposal was seen. After a restart, this replica's own notarize vote shows it. */
     boolean proposalSeen() {
         return proposed || sent(VoteKind.NOTARIZE);
     }
@@ -115,7 +120,7 @@ final class ViewState {
         proposed = true;
     }
 
-    /** Called when the view is over, to free the proposal's block. The votes are kept for comparison. */
+    /** Frees the block of the proposal once the view is over. The votes are kept, because they may become evidence. */
     void forgetProposal() {
         proposal = Optional.empty();
     }
@@ -129,8 +134,9 @@ final class ViewState {
     }
 
     /**
-     * Whether so many validators nullified without a notarize vote that the others are no quorum. They hold more than a
-     * third of the power, so an honest one is among them, and it found the proposal invalid or did not get it in time.
+     * Returns whether the proposal is rejected: so many validators have voted to nullify, and not to notarize, that the
+     * others are no quorum. They hold more than a third of the power, so one of them is honest. That one found the
+     * proposal invalid or did not get it in time.
      */
     boolean isRejected() {
         Signers nullifiers = tally.voters(VoteKind.NULLIFY);
@@ -145,7 +151,7 @@ final class ViewState {
         return !new VotingPower(set.total().units() - against.units()).isQuorumOf(set.total());
     }
 
-    /** The notarization, or else the finalization, if one is held. */
+    /** Returns the notarization, or else the finalization, if one is held. */
     Optional<Certificate> blockCertificate() {
         return certificate(VoteKind.NOTARIZE).or(() -> certificate(VoteKind.FINALIZE));
     }
@@ -163,14 +169,17 @@ final class ViewState {
         leaderEquivocated = true;
     }
 
-    /** Records that the leader signed an invalid proposal; true the first time. */
+    /**
+     * Records that the leader has signed an invalid proposal. Returns true only the first time, so that it is reported
+     * once.
+     */
     boolean markLeaderGuilty() {
         boolean first = !leaderGuilty;
         leaderGuilty = true;
         return first;
     }
 
-    /** Records that evidence was found before this view was entered; it is reported on entry. */
+    /** Records that evidence was found before this view was entered. It is reported when the view begins. */
     void deferEvidence() {
         evidenceDeferred = true;
     }
@@ -179,7 +188,7 @@ final class ViewState {
         return evidenceDeferred;
     }
 
-    /** Clears the mark of {@link #deferEvidence}; returns whether it was set. */
+    /** Clears the mark of {@link #deferEvidence}. Returns whether it was set. */
     boolean takeDeferredEvidence() {
         boolean wasDeferred = evidenceDeferred;
         evidenceDeferred = false;
@@ -198,7 +207,10 @@ final class ViewState {
         return recorded;
     }
 
-    /** A vote that its author sent, and that was not verified, since its subject has a certificate already. */
+    /**
+     * A vote that came from its author and was not verified, because its subject had a certificate already. The
+     * supplier verifies it.
+     */
     record Unchecked(Vote vote, Supplier<Verdict<Vote>> check) {}
 
     /** Keeps one unverified vote for each validator and kind, for comparison with later votes. */
@@ -222,7 +234,8 @@ final class ViewState {
     }
 
     /**
-     * All valid votes of a validator in this view, including those in certificates and unverified ones, verified now.
+     * Returns all valid votes of a validator in this view, including those in certificates. Its unverified votes are
+     * verified for this.
      */
     Collection<Vote> votesOf(ValidatorIndex validator) {
         Map<Subject, Vote> votes = new TreeMap<>();
@@ -243,7 +256,7 @@ final class ViewState {
         return votes.values();
     }
 
-    /** The signers of a held certificate, and all who have voted for its subject since, verified or not. */
+    /** Returns the signers of a held certificate, and all who have voted for its subject since, verified or not. */
     Signers claimedSigners(Certificate held) {
         Signers signers = held.signers().with(tally.voters(held.subject()));
         for (ValidatorIndex validator : unchecked.keySet()) {
@@ -254,7 +267,10 @@ final class ViewState {
         return signers;
     }
 
-    /** A held certificate with all valid votes for its subject. Unverified ones are verified now, once. */
+    /**
+     * Returns a held certificate extended by all valid votes for its subject. Unverified votes are verified for this,
+     * each only once.
+     */
     Certificate withLateVotes(Certificate held) {
         Subject subject = held.subject();
         Signers signers = Signers.none(held.signers().setSize());

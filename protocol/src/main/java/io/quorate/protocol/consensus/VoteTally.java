@@ -18,7 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Counts the votes of one view by subject. For each validator and kind, at most two different subjects are kept. */
+/**
+ * Counts the votes of one view by subject, and forms a certificate when the voters of a subject are a quorum.
+ *
+ * <p>For each validator and kind of vote, at most two subjects are kept. Two prove an equivocation, and more would only
+ * let a Byzantine validator fill the memory.
+ */
 final class VoteTally {
     private static final int MAX_SUBJECTS_PER_KIND = 2;
 
@@ -40,7 +45,7 @@ final class VoteTally {
         /** The validator's vote for this subject was counted before. */
         record Duplicate() implements Outcome {}
 
-        /** The validator voted for two other subjects of this kind already; the vote is dropped. */
+        /** The vote was dropped, because the validator has voted for two other subjects of this kind already. */
         record OverLimit() implements Outcome {}
     }
 
@@ -59,7 +64,7 @@ final class VoteTally {
         if (bucket != null && bucket.signers.contains(vote.validator())) {
             return new Outcome.Duplicate();
         }
-        // consensus.md, Windows: up to two different subjects for each (validator, round, kind)
+        // consensus.md, Windows: at most two subjects are kept for each validator, round and kind.
         if (!hasRoomFor(vote)) {
             return new Outcome.OverLimit();
         }
@@ -77,17 +82,17 @@ final class VoteTally {
         return new Outcome.Counted();
     }
 
-    /** Whether a further subject of this vote's validator and kind would be kept. */
+    /** Returns whether a further subject of this vote's validator and kind would be kept. */
     boolean hasRoomFor(Vote vote) {
         return subjectsOf(vote.validator(), vote.subject().kind()).size() < MAX_SUBJECTS_PER_KIND;
     }
 
-    /** Evidence of equivocation, if this vote contradicts a held one. */
+    /** Returns evidence of equivocation if this vote contradicts a held one. */
     Optional<Evidence> evidence(Vote vote) {
         return conflictingVote(vote.validator(), vote.subject()).flatMap(earlier -> Evidence.of(earlier, vote));
     }
 
-    /** A held vote of a validator that contradicts {@code subject}. */
+    /** Returns a held vote of a validator that contradicts {@code subject}. */
     Optional<Vote> conflictingVote(ValidatorIndex validator, Subject subject) {
         for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {
             if (entry.getValue().signers.contains(validator) && entry.getKey().contradicts(subject)) {
@@ -97,7 +102,7 @@ final class VoteTally {
         return Optional.empty();
     }
 
-    /** Evidence against each validator with contradicting votes here; one piece each. */
+    /** Returns one piece of evidence against each validator that has contradicting votes here. */
     List<Evidence> evidence() {
         Map<ValidatorIndex, Evidence> found = new TreeMap<>();
         buckets.forEach((subject, bucket) -> bucket.signatures.forEach((validator, signature) -> {
@@ -108,7 +113,7 @@ final class VoteTally {
         return List.copyOf(found.values());
     }
 
-    /** The subjects of one kind that a validator voted for. */
+    /** Returns the subjects of one kind that a validator voted for. */
     List<Subject> subjectsOf(ValidatorIndex validator, VoteKind kind) {
         List<Subject> subjects = new ArrayList<>(MAX_SUBJECTS_PER_KIND);
         for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {
@@ -119,14 +124,17 @@ final class VoteTally {
         return subjects;
     }
 
-    /** A validator's vote for a subject. */
+    /** Returns a validator's vote for a subject. */
     Optional<Vote> voteOf(ValidatorIndex validator, Subject subject) {
         Bucket bucket = buckets.get(subject);
         Signature signature = bucket == null ? null : bucket.signatures.get(validator);
         return signature == null ? Optional.empty() : Optional.of(new Vote(subject, validator, signature));
     }
 
-    /** The voters of each subject; subjects with most votes first, so that odd votes do not displace relevant ones. */
+    /**
+     * Returns the voters of each subject. The subjects with the most votes come first, so that odd votes cannot push
+     * the relevant ones out of a status.
+     */
     List<VoteHoldings> holdings() {
         List<VoteHoldings> holdings = new ArrayList<>(buckets.size());
         buckets.forEach((subject, bucket) -> holdings.add(new VoteHoldings(subject, bucket.signers)));
@@ -137,8 +145,8 @@ final class VoteTally {
     }
 
     /**
-     * The voters of subjects without a quorum, except validators whose equivocation is proven here. A peer that holds
-     * contradicting votes of them can answer with these.
+     * Returns the voters of the subjects without a quorum, except validators whose equivocation is proven here already.
+     * A peer that holds a contradicting vote of one of them answers with it.
      */
     List<VoteHoldings> dissent() {
         List<VoteHoldings> dissent = new ArrayList<>();
@@ -153,7 +161,7 @@ final class VoteTally {
         return dissent;
     }
 
-    /** The validators with a held vote that contradicts a subject. */
+    /** Returns the validators with a held vote that contradicts a subject. */
     Signers contradicting(Subject subject) {
         Signers found = Signers.none(set.size());
         for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {
@@ -164,13 +172,13 @@ final class VoteTally {
         return found;
     }
 
-    /** The validators that voted for a subject. */
+    /** Returns the validators that voted for a subject. */
     Signers voters(Subject subject) {
         Bucket bucket = buckets.get(subject);
         return bucket == null ? Signers.none(set.size()) : bucket.signers;
     }
 
-    /** The validators that sent any vote of a kind. */
+    /** Returns the validators that sent any vote of a kind. */
     Signers voters(VoteKind kind) {
         BitSet voters = new BitSet(set.size());
         for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {

@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The conditions for casting each kind of vote. Whatever they allow, {@code SafetyRules} then refuses to sign what would
- * contradict an earlier vote.
+ * States the conditions for casting each kind of vote. They are the first of two defences: whatever they allow, {@code
+ * SafetyRules} still refuses to sign a vote that would contradict an earlier one.
  */
 final class Voter {
     private final ConsensusConfig config;
@@ -30,18 +30,23 @@ final class Voter {
         this.tree = tree;
     }
 
-    /** Whether this replica may notarize a proposal in a view, if the proposal is valid. */
+    /** Returns whether this replica may notarize a proposal in a view, if the proposal is valid. */
     static boolean mayNotarize(EpochState epoch, ViewState state) {
-        // consensus.md, Notarize
+        // consensus.md, Notarize: a validator votes for at most one block in a view, and for none after it has given up
+        // the view.
         return epoch.self().isPresent()
                 && !state.invalid()
                 && state.canSend(VoteKind.NOTARIZE)
                 && !state.sent(VoteKind.NULLIFY);
     }
 
-    /** Whether this replica may finalize a notarized block, and so promise never to nullify its view. */
+    /**
+     * Returns whether this replica may vote to finalize a notarized block. With that vote it promises never to nullify
+     * the view.
+     */
     static boolean mayFinalize(EpochState epoch, ViewState state) {
-        // consensus.md, Notarization: whether it notarized, or holds the block, does not matter
+        // consensus.md, Notarization: the certificate shows that a quorum has validated and stored the block, so this
+        // replica need not have voted for it, or even hold it.
         return epoch.self().isPresent()
                 && state.view().isAfter(epoch.closed())
                 && !state.sent(VoteKind.NULLIFY)
@@ -55,7 +60,8 @@ final class Voter {
      */
     static Optional<NullifyReason> nullifyReason(
             EpochState epoch, ViewState state, ActivityTracker activity, LeaderPunctuality punctuality) {
-        // consensus.md, Nullify
+        // consensus.md, Nullify: a validator that has voted to finalize a view never gives it up. That is why no view
+        // can be both finalized and nullified.
         if (epoch.self().isEmpty() || !state.canSend(VoteKind.NULLIFY) || state.sent(VoteKind.FINALIZE)) {
             return Optional.empty();
         }
@@ -117,17 +123,20 @@ final class Voter {
         record NeedsBlock(BlockId block) implements Validation {}
 
         /**
-         * The block may be valid, but this replica does not vote for it: it is above the halt height, or this replica
-         * is behind.
+         * The block may be valid, but this replica does not vote for it, because the block is above the halt height or
+         * the replica is behind.
          */
         record Abstain() implements Validation {}
 
-        /** The block's time is ahead of this replica's clock; check again after the delay. */
+        /** The block's time is ahead of this replica's clock. The proposal is validated again after the delay. */
         record Early(Duration delay) implements Validation {}
     }
 
+    /** Decides whether this replica can vote for a proposal now, never, or once something has arrived. */
     Validation validate(EpochState epoch, Proposal proposal, BlockTime now) {
-        // consensus.md, Notarize
+        // consensus.md, Notarize: the parent must be certified, and every view between the parent's and this one must
+        // be nullified. A view that may have become final has no nullification, so no valid proposal can bypass a final
+        // block.
         View view = proposal.round().view();
         View parentView = proposal.vote().subject().parentView();
         Block block = proposal.block();
@@ -157,7 +166,10 @@ final class Voter {
         return validateNewBlock(epoch, proposal, now);
     }
 
-    /** Only an epoch's last block, or the one at the halt height, may be proposed again. See consensus.md, Epochs. */
+    /**
+     * Validates a block that is proposed a second time. Only the last block of an epoch, or the block at the halt
+     * height, may be. See consensus.md, Epochs.
+     */
     private Validation validateReproposal(EpochState epoch, Block block) {
         if (!epoch.isLast(block.header()) && !config.hasReachedHalt(block.height())) {
             return new Validation.Invalid(
@@ -177,7 +189,9 @@ final class Voter {
         if (parent.isEmpty()) {
             return new Validation.NeedsBlock(header.parent());
         }
-        // consensus.md, Blocks and execution: later than its parent and more than 2 s ahead of the clock
+        // consensus.md, Blocks and execution: a leader must not move the chain's time ahead, so the vote waits until
+        // this replica's clock has nearly reached the block's time. A block that only keeps its parent's time is
+        // exempt, because its leader had no choice.
         BlockTime latest = now.plus(ConsensusConfig.CLOCK_TOLERANCE);
         if (header.time().isAfter(parent.get().header().time()) && header.time().isAfter(latest)) {
             long ahead = Math.min(

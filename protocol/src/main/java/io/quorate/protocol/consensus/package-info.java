@@ -1,23 +1,65 @@
 /**
- * Implements the consensus protocol of {@code consensus.md} as a deterministic state machine: weighted Simplex. Each
- * view ends with a notarization or a nullification; finalization runs in parallel.
+ * Implements the consensus protocol of {@code consensus.md}, which is Simplex with weighted votes, as a deterministic
+ * state machine.
+ *
+ * <h2>Terms</h2>
+ *
+ * <p>A <i>view</i> is one attempt to decide a block, and has one validator as its <i>leader</i>. An <i>epoch</i> is a run
+ * of views with one validator set, and a <i>round</i> names a view together with its epoch. A <i>quorum</i> is any
+ * validators with two thirds of the voting power. There are three votes: <i>notarize</i> ("this block is valid"),
+ * <i>nullify</i> ("skip this view") and <i>finalize</i> ("I will never vote to skip this view"). What a vote says is its
+ * <i>subject</i>. A quorum's votes for one subject are a <i>certificate</i>: a notarization, a nullification or a
+ * finalization. The <i>head</i> is the last final block, and the <i>window</i> is the 64 views on either side of the
+ * current one, outside of which votes are ignored. A replica <i>holds</i> whatever it has received and kept.
+ *
+ * <h2>One view</h2>
+ *
+ * <ol>
+ *   <li><b>Enter.</b> A replica enters view v when it holds any certificate of view v-1, its <i>entry certificate</i>
+ *       ({@code Consensus.advanceView}). {@code Pacemaker} arms two timers: one for the proposal, and one for the whole
+ *       view.
+ *   <li><b>Propose.</b> The leader takes the block of the highest notarized view as the parent, fills a new block with
+ *       pending transactions, and executes it ({@code Proposer.plan}). It sends the block with its own notarize vote.
+ *       The two together are the <i>proposal</i>.
+ *   <li><b>Notarize.</b> Every other validator checks that it holds a certificate of the parent and a nullification of
+ *       each view in between, and executes the block ({@code Voter.validate}, {@code BlockTree.execute}). If its results
+ *       equal those in the header, it votes to notarize.
+ *   <li><b>Count.</b> {@code Consensus.count} adds each vote, this replica's own included, to the view's {@code
+ *       VoteTally}. With a quorum the tally forms the notarization. {@code Consensus.record} stores it, votes to
+ *       finalize, and enters view v+1.
+ *   <li><b>Finalize.</b> While view v+1 runs, the finalize votes for v arrive and form a finalization. {@code Finalizer}
+ *       then commits the block, and any of its ancestors that were not final yet.
+ *   <li><b>Or nullify.</b> If a timer expires first, or the proposal is invalid, a validator votes to nullify instead
+ *       ({@code Voter.nullifyReason}). A nullification also lets everybody enter view v+1.
+ * </ol>
+ *
+ * <p>A validator never votes both to nullify and to finalize one view, and any two quorums share an honest validator. A
+ * view that is finalized can therefore never be nullified. Step 3 lets a later block skip a view only with its
+ * nullification, so every later block descends from the final one. The full argument is in consensus.md, Safety.
+ *
+ * <p>A leader without transactions waits for one block interval before it proposes an empty block, and the timers wait
+ * with it. A validator that has a pending transaction starts its timers at once, and tells the leader so. That message
+ * is called a <i>pass</i>. A vote that arrives after its quorum is <i>late</i>. It decides nothing, but serves as a
+ * <i>heartbeat</i>, which shows that its author is alive.
+ *
+ * <h2>The classes</h2>
  *
  * <pre>
- *   proposals, votes, certificates, blocks, timers
- *        |
- *        v
- *   Consensus ---- EpochState -- ViewState -- VoteTally      votes and certificates of each view
- *        |    \--- BlockTree ------- Application             blocks that are not final, and their results
- *        |    \--- ProposalAssembler                      makes proposals of blocks and votes
- *        |    \--- Proposer, Voter, Finalizer                the rules, one class each
- *        |    \--- Pacemaker, ActivityTracker                timeouts, and which leaders are skipped
- *        v
- *   Effects: cast, propose, store, request, arm, commit
+ *   Consensus                             takes the inputs, and applies the rules until nothing changes
+ *   EpochState, ViewState, VoteTally      hold the votes and certificates of each view
+ *   BlockTree, BlockRules                 hold and execute the blocks that are not final
+ *   ProposalAssembler                     joins a block and its leader's vote
+ *   Proposer, Voter, Finalizer            decide what to propose, when to vote, and what to commit
+ *   Pacemaker, TimeoutPolicy              arm the timers
+ *   ActivityTracker, LeaderPunctuality    find leaders that are not worth waiting for
+ *   EquivocationDetector                  finds votes that contradict each other
+ *   Effects                               is everything that consensus can do: cast, store, request, arm, commit
  * </pre>
  *
- * <p>The effects are a function of the inputs so far. Votes leave only through {@link
- * io.quorate.protocol.consensus.Effects#cast} and {@code propose}, which sign, persist and send as one effect. May
- * depend on {@code types}, {@code ingress}, {@code port} and {@code crypto}.
+ * <p>The effects depend only on the inputs so far. A vote leaves only through {@link
+ * io.quorate.protocol.consensus.Effects#cast} or {@code propose}, which sign, persist and send it as one effect. {@link
+ * io.quorate.protocol.types.CoreInvariant} lists what is asserted at run time. This package may depend on {@code
+ * types}, {@code ingress}, {@code port} and {@code crypto}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.protocol.consensus;

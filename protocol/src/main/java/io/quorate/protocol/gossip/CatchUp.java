@@ -32,40 +32,45 @@ import java.util.function.Predicate;
  * shows much later.
  */
 public final class CatchUp {
-    /** Number of blocks in a request. */
+    /** The maximum number of blocks in one request. */
     private static final int MAX_RANGE_BLOCKS = 64;
 
     /**
-     * Maximum size of the certificates in one answer. With the blocks they must fit into the send queue of an untrusted
-     * peer.
+     * The maximum size of the certificates in one answer. Together with the blocks they must fit into the send queue of
+     * a peer that is no validator.
      */
     private static final int MAX_CERTIFICATE_BYTES = 1280 * 1024;
 
     /** The fixed cost of reading, decoding and encoding a block, expressed in bytes. */
     private static final int BLOCK_COST_BYTES = 4 * 1024;
 
-    /** Number of ticks without progress after which another peer is asked. */
+    /** The number of ticks without progress after which another peer is asked. */
     private static final int TIMEOUT_TICKS = 4;
 
-    /** Number of ticks after which an untrusted peer gives way to a validator, however well it serves. */
+    /** After this many ticks, a peer that is no validator gives way to a validator, however well it serves. */
     private static final int UNTRUSTED_TURN_TICKS = 4 * TIMEOUT_TICKS;
 
-    /** The minimum download rate: a request's timeout grows by one tick per this many blocks or body bytes received. */
+    /**
+     * These two numbers set the minimum download rate. The timeout of a request grows by one tick for each such number
+     * of blocks or bytes that have arrived.
+     */
     private static final int MIN_BLOCKS_PER_TICK = 16;
 
     private static final int MIN_BYTES_PER_TICK = 64 * 1024;
 
-    /** Maximum distance of requested blocks from the head. */
+    /** The maximum distance of requested blocks from the head. */
     private static final int MAX_AHEAD = 4 * MAX_RANGE_BLOCKS;
 
-    /** Maximum number of unproven claims that are remembered; the oldest is dropped. */
+    /** The maximum number of unproven claims that are remembered. Beyond it the oldest is dropped. */
     private static final int MAX_CLAIMS = 64;
 
     private final Peers peers;
     private final Network network;
     private final BlockStore store;
     private final Optional<Height> haltHeight;
-    /** Maximum memory of waiting blocks. Further blocks are dropped, and fetched by id once they are proven. */
+    /**
+     * The maximum memory of the waiting blocks. Further blocks are dropped, and are fetched by id once they are proven.
+     */
     private final long maxWaitingBytes;
 
     private Optional<Request> request = Optional.empty();
@@ -75,12 +80,12 @@ public final class CatchUp {
     private Height best = Height.ZERO;
     private Height headAtTick = Height.ZERO;
     private int idleTicks;
-    /** Number of ticks since the current peer was chosen. */
+    /** The number of ticks since the current peer was chosen. */
     private int turnTicks;
     /** Whether blocks of the current peer became final recently. */
     private boolean proven;
 
-    /** The peer and the validator that were asked last. The next one is the first with a higher id. */
+    /** The peer and the validator that were asked last. Peers take turns in the order of their ids. */
     private Optional<PeerId> asked = Optional.empty();
 
     private Optional<PeerId> askedValidator = Optional.empty();
@@ -89,7 +94,10 @@ public final class CatchUp {
     /** A block that a peer served as final. */
     private record Claim(PeerId peer, Height height, BlockId block) {}
 
-    /** A request to one peer, and what was received so far: each height once, and no more bytes than a peer serves. */
+    /**
+     * A request to one peer, and what has arrived for it. It accepts each height once, and no more bytes than an honest
+     * peer sends.
+     */
     private static final class Request {
         private final PeerId peer;
         private final Height from;
@@ -119,20 +127,21 @@ public final class CatchUp {
         }
 
         /**
-         * Whether the answer takes too long for its size, so that a peer cannot stall this replica with single blocks.
+         * Returns whether the answer takes too long for its size. Without this limit a peer could stall this replica by
+         * sending one block at a time.
          */
         boolean isOverdue() {
             return ticks > TIMEOUT_TICKS + delivered.cardinality() / MIN_BLOCKS_PER_TICK + bytes / MIN_BYTES_PER_TICK;
         }
 
-        /** The height after the highest received block. */
+        /** Returns the height after the highest received block. */
         Height next() {
             return from.plus(delivered.length());
         }
     }
 
     /**
-     * Sends to {@code peers} through {@code network}.
+     * Creates the catch-up of one replica.
      *
      * @param store the final blocks of this replica
      * @param haltHeight blocks above this height are not needed
@@ -147,9 +156,9 @@ public final class CatchUp {
     }
 
     /**
-     * The height that this replica is catching up to, if it is behind. It is the height that enough validators report
-     * that at least one of them is honest. If too few are connected, it is the end of the current request, as long as
-     * the received blocks become final.
+     * Returns the height that this replica is catching up to, if it is behind. That is the height which so many
+     * validators report that one of them is honest. If too few validators are connected, it is the end of the current
+     * request, as long as the blocks that arrive become final.
      */
     public Optional<Height> target(Height head, ValidatorSet set) {
         if (!isBehind(head, best)) {
@@ -163,7 +172,9 @@ public final class CatchUp {
                 .filter(credible -> isBehind(head, credible));
     }
 
-    /** Like {@link #target}, but only a height that an honest validator has: one peer cannot make it up. */
+    /**
+     * Returns the {@link #target} only if an honest validator has that height, so that no single peer can make it up.
+     */
     public Optional<Height> credibleTarget(Height head, ValidatorSet set) {
         return target(head, set).filter(height -> peers.credibleHeight(set).isPresent());
     }
@@ -180,7 +191,10 @@ public final class CatchUp {
         return other.number() - 1 > head.number();
     }
 
-    /** Called each tick: requests blocks if a peer is ahead, and changes to another peer if there is no progress. */
+    /**
+     * Requests blocks if a peer is ahead, and changes to another peer if there is no progress. The replica calls this
+     * in each tick.
+     */
     public void onTick(Height head, ValidatorSet set) {
         checkClaims(head);
         best = peers.all().stream()
@@ -193,7 +207,7 @@ public final class CatchUp {
             request = Optional.empty();
             return;
         }
-        // Only blocks that became final here count as progress.
+        // Only blocks that have become final here count as progress, because a peer can send any number of false ones.
         idleTicks = head.isAfter(headAtTick) ? 0 : idleTicks + 1;
         headAtTick = head;
         proven &= idleTicks < TIMEOUT_TICKS;
@@ -207,7 +221,10 @@ public final class CatchUp {
         }
     }
 
-    /** An untrusted peer could meet every deadline and still serve blocks more slowly than the chain grows. */
+    /**
+     * Returns whether a peer that is no validator must give way to one. Such a peer could meet every deadline and still
+     * serve blocks more slowly than the chain grows.
+     */
     private boolean isTurnOver(PeerId peer, Height head, ValidatorSet set) {
         return turnTicks >= UNTRUSTED_TURN_TICKS
                 && peers.validator(peer, set).isEmpty()
@@ -225,7 +242,7 @@ public final class CatchUp {
         idleTicks = 0;
         turnTicks = 0;
         forget();
-        // Every second turn goes to a validator. So an honest peer is asked soon, however many others claim to be
+        // Every second turn goes to a validator, so that an honest peer is asked soon, however many others claim to be
         // ahead.
         List<PeerId> validators = ahead.stream()
                 .filter(peer -> peers.validator(peer, set).isPresent())
@@ -240,7 +257,7 @@ public final class CatchUp {
         sendRequest(next, head.next(), range(set));
     }
 
-    /** How many blocks to ask for. */
+    /** Returns how many blocks to ask for. Long certificates leave room for fewer blocks in an answer. */
     private static int range(ValidatorSet set) {
         return Math.max(1, Math.min(MAX_RANGE_BLOCKS, MAX_CERTIFICATE_BYTES / set.maxSignatureBytes()));
     }
@@ -257,14 +274,14 @@ public final class CatchUp {
         network.send(peer, new Message.RangeRequest(from, count));
     }
 
-    /** Whether this block's height was requested from this peer. */
+    /** Returns whether this block's height was requested from this peer. */
     public boolean expects(PeerId peer, Block block) {
         return request.filter(current -> current.peer.equals(peer) && current.covers(block.height()))
                 .isPresent();
     }
 
     /**
-     * Called for an expected block. Requests more blocks once the current request is answered.
+     * Records an expected block, and requests further blocks once the current request is answered.
      *
      * @param head the current finalized height
      * @param named whether a certificate or a descendant names the block
@@ -291,7 +308,10 @@ public final class CatchUp {
         }
     }
 
-    /** Whether a block is not linked to the finalized head, or to its neighbours from the same peer. */
+    /**
+     * Returns whether a block cannot be final, because it does not link to the head or to its neighbours from the same
+     * peer.
+     */
     private boolean contradicts(Block block, Block head) {
         Height height = block.height();
         return (height.equals(head.height().next()) && !block.header().parent().equals(head.id()))
@@ -317,7 +337,7 @@ public final class CatchUp {
                         .sum();
     }
 
-    /** Removes and returns a waiting block that is {@code wanted}: a certificate or a descendant names it. */
+    /** Removes and returns a waiting block that is {@code wanted}, because a certificate or a descendant names it. */
     public Optional<Verified<CheckedBlock>> take(Predicate<BlockId> wanted) {
         for (Iterator<Verified<CheckedBlock>> i =
                         waiting.descendingMap().values().iterator();
@@ -334,8 +354,8 @@ public final class CatchUp {
     }
 
     /**
-     * Drops the waiting blocks, before another peer is asked. Only the highest is remembered as a claim of the last
-     * peer.
+     * Drops the waiting blocks before another peer is asked. The highest is remembered as a claim of the last peer: its
+     * hash covers the others, so it is enough to expose a false history later.
      */
     private void forget() {
         if (!waiting.isEmpty()) {
@@ -349,7 +369,7 @@ public final class CatchUp {
         }
     }
 
-    /** Compares the blocks that peers sent with those that became final. */
+    /** Penalizes each peer that has sent another block for a height than the one that became final. */
     private void checkClaims(Height head) {
         for (Iterator<Claim> i = claims.iterator(); i.hasNext(); ) {
             Claim claim = i.next();
@@ -395,7 +415,8 @@ public final class CatchUp {
             if (block.isEmpty() || certificates >= MAX_CERTIFICATE_BYTES) {
                 break;
             }
-            // The first block needs a proof, however many blocks from it on have no finalization of their own.
+            // The first block always comes with a proof, if necessary the finalization of a descendant. Otherwise the
+            // peer could not use a range in which no block has its own.
             Optional<Certificate> finalization = i == 0 && !store.oldest().isAfter(height)
                     ? BlockStore.ifReadable(() -> store.finalizationFrom(height))
                     : BlockStore.ifReadable(() -> store.finalization(height));

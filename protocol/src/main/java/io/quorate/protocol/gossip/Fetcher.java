@@ -48,7 +48,7 @@ public final class Fetcher {
     private static final class Attempts {
         private final Optional<PeerId> first;
         private int count;
-        /** Whether the last request was sent between two timers, so that the next timer must not repeat it yet. */
+        /** Whether the last request was sent between two timers. The next timer then comes too soon to repeat it. */
         private boolean early;
 
         Attempts(Optional<PeerId> first) {
@@ -56,7 +56,10 @@ public final class Fetcher {
         }
     }
 
-    /** Requests a block first after an eighth of {@code delta}, then after each half. */
+    /**
+     * Creates a fetcher that first requests a block after an eighth of {@code delta}, and repeats each request after
+     * every half.
+     */
     public Fetcher(Peers peers, Predicate<PeerId> isValidator, Network network, Timers timers, Duration delta) {
         this.peers = peers;
         this.isValidator = isValidator;
@@ -115,17 +118,23 @@ public final class Fetcher {
         }
     }
 
-    /** Whether a block is still missing; blocks that nobody needs are not accepted. */
+    /** Returns whether a block is requested and still missing. The replica accepts no other blocks by id. */
     public boolean expects(BlockId block) {
         return pending.containsKey(new Item.Body(block));
     }
 
-    /** Called when a certificate of a round was received. If another one is needed, the caller asks again. */
+    /**
+     * Stops requesting the certificates of a round, because one has arrived. If another is needed, the caller asks
+     * again.
+     */
     public void obtained(Round round) {
         pending.remove(new Item.Certificates(round));
     }
 
-    /** Called when a block was received. If its parent is missing too, that is requested at once. */
+    /**
+     * Stops requesting a block that has arrived. If its parent is missing too, the parent is requested at once, because
+     * no proposal with it is in transit.
+     */
     public void obtained(BlockId block, BlockId parent) {
         Attempts attempts = pending.remove(new Item.Body(block));
         Item below = new Item.Body(parent);
@@ -143,7 +152,9 @@ public final class Fetcher {
                         item -> item instanceof Item.Certificates certificates && round.isAfter(certificates.round()));
     }
 
-    /** Called when the timer fires; requests everything that is still missing, from other peers. */
+    /**
+     * Requests everything that is still missing, each from the next peer. The replica calls this when the timer fires.
+     */
     public void onTimer() {
         armed = false;
         for (Iterator<Map.Entry<Item, Attempts>> i = pending.entrySet().iterator(); i.hasNext(); ) {
@@ -185,7 +196,8 @@ public final class Fetcher {
         if (later < 0 || validators.isEmpty() || untrusted.isEmpty()) {
             return roundRobin(validators.isEmpty() ? untrusted : validators, attempts.count);
         }
-        // Validators come first, and then get every second attempt. Untrusted peers could use up all attempts.
+        // Each validator is asked first, and after that validators get every second attempt. Other peers cost nothing
+        // to create, and could otherwise use up all attempts.
         return roundRobin(later % 2 == 0 ? untrusted : validators, later / 2);
     }
 

@@ -28,7 +28,10 @@ import java.util.function.Predicate;
  * <p>A link holds each transaction once, and only while it is pending, so the mempool bounds it. Not thread-safe.
  */
 public final class Forwarder {
-    /** As much evidence as a pool holds. Further pieces are dropped, and the pool repeats them later. */
+    /**
+     * A link queues as much evidence as the evidence pool holds. Further pieces are dropped, and the pool repeats them
+     * later.
+     */
     private static final int MAX_EVIDENCE = 1_024;
 
     private final Peers peers;
@@ -73,7 +76,7 @@ public final class Forwarder {
         }
     }
 
-    /** Sends to {@code peers} through {@code network}. */
+    /** Creates a forwarder that sends to {@code peers} through {@code network}. */
     public Forwarder(Peers peers, Network network) {
         this.peers = peers;
         this.network = network;
@@ -100,7 +103,7 @@ public final class Forwarder {
         link(peer).filter(link -> link.evidence.size() < MAX_EVIDENCE).ifPresent(link -> link.evidence.add(evidence));
     }
 
-    /** Tells the leader of a round, with the next flush, that transactions are pending (consensus.md, Idle). */
+    /** Queues a pass, which tells the leader of a round that transactions are pending (consensus.md, Idle). */
     public void pass(PeerId leader, Round round) {
         link(leader).ifPresent(link -> link.pass = Optional.of(round));
     }
@@ -138,7 +141,8 @@ public final class Forwarder {
             }
         }
         if (link.pass.isPresent()) {
-            // The sender's timers are running, so the leader must hear of the pass at any balance. There is one a view.
+            // This replica's timers are running, so the leader must get the pass even if the budget is used up. There
+            // is at most one pass in a view.
             due.add(new Message.TransactionsMessage(link.pass, List.of()));
             link.pass = Optional.empty();
         }

@@ -18,22 +18,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Forwards history requests of other validators, and routes the responses back. This is needed since many validators
- * are not directly connected. See consensus.md, Before the first vote of a process.
+ * Forwards the history requests of starting validators, and routes the answers back. A validator needs the answers of a
+ * quorum, and may not be connected to one directly. See consensus.md, Before the first vote of a process.
  *
- * <p>Bounded: only the latest request of each validator of the current set is kept, and at most one new request of each
- * is accepted in a tick, and one more if it is of a later process.
+ * <p>Only the latest request of each validator of the current set is kept. In each tick at most one new request of a
+ * validator is accepted, and one more if it comes from a later process.
  */
 public final class HistoryRelay {
     /**
-     * Maximum number of peers to which responses are sent back. It is more than a node has slots for untrusted peers, which
-     * could otherwise deliver each request first and withhold the responses.
+     * The maximum number of peers to which an answer is sent back. It exceeds a node's slots for unknown peers, because
+     * these could otherwise be the first to deliver each request, and then withhold the answers.
      */
     private static final int MAX_ROUTES = 128;
 
     /**
-     * After 10 s, a request that seems older than the last one is accepted: its validator's clock may have been set
-     * back.
+     * After 10 s, a request is accepted even if it seems older than the last one, because its validator's clock may
+     * have been set back.
      */
     private static final int EXPIRY_TICKS = 40;
 
@@ -46,7 +46,7 @@ public final class HistoryRelay {
         private final Set<PeerId> routes = new TreeSet<>();
         private final Set<PublicKey> answered = new TreeSet<>();
         private int ticks;
-        /** Whether it replaced a request of the same tick. */
+        /** Whether this request has replaced another one of the same tick. */
         private boolean second;
 
         PendingRequest(HistoryQuery query) {
@@ -54,13 +54,13 @@ public final class HistoryRelay {
         }
     }
 
-    /** Sends to {@code peers} through {@code network}. */
+    /** Creates a relay that sends to {@code peers} through {@code network}. */
     public HistoryRelay(Peers peers, Network network) {
         this.peers = peers;
         this.network = network;
     }
 
-    /** Called for a verified request. Forwards it if it is new; returns whether this replica should answer it. */
+    /** Forwards a verified request if it is new. Returns whether this replica should answer it. */
     public boolean onRequest(PeerId from, Message.HistoryRequest request, ValidatorSet set, Round round) {
         HistoryQuery query = request.query();
         Optional<ValidatorIndex> author = set.indexOf(query.validator());
@@ -81,7 +81,7 @@ public final class HistoryRelay {
         fresh.second = known != null && known.ticks == 0;
         fresh.routes.add(from);
         requests.put(query.validator(), fresh);
-        // Another node with the author's key must receive it, too.
+        // The request also goes to every other node with the author's key, because that is how a doppelganger is found.
         Set<PeerId> to = new TreeSet<>(peers.notConnectedTo(author.get(), set, round));
         to.addAll(peers.allOf(author.get(), set));
         to.remove(from);
@@ -91,7 +91,8 @@ public final class HistoryRelay {
 
     private static boolean isNewRequest(PendingRequest known, HistoryQuery query, boolean byAuthor) {
         if (known.ticks == 0) {
-            // Anybody can replay one old request in each tick. That must not keep out those of a later process.
+            // Anybody can replay one old request in each tick. That must not keep out the request of a later process,
+            // so a second one is accepted.
             return !known.second && query.started().isAfter(known.query.started());
         }
         if (known.query.started().equals(query.started())) {
@@ -100,7 +101,7 @@ public final class HistoryRelay {
         return byAuthor || query.started().isAfter(known.query.started()) || known.ticks >= EXPIRY_TICKS;
     }
 
-    /** Called for a verified response of another validator; forwards it towards the validator that asked. */
+    /** Forwards the verified answer of another validator towards the validator that asked. */
     public void onResponse(PeerId from, Message.HistoryResponse response, ValidatorSet set) {
         HistoryAnswer answer = response.answer();
         PendingRequest known = requests.get(answer.query().validator());
@@ -124,7 +125,7 @@ public final class HistoryRelay {
         return direct.isEmpty() ? routes : direct;
     }
 
-    /** Called each tick; drops the requests of former validators. */
+    /** Ages the requests by one tick, and drops those of former validators. */
     public void onTick(ValidatorSet set) {
         requests.values().forEach(known -> known.ticks++);
         requests.keySet().removeIf(validator -> set.indexOf(validator).isEmpty());

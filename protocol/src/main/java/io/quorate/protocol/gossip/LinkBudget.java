@@ -5,15 +5,16 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
 
 /**
- * What a node may send to one peer on behalf of others: transactions and evidence (network.md, Link budgets). The budget
- * lies far below the share at which the receiver slows down its reading, so no third party can delay the link's votes
- * by making this node forward something. Not thread-safe.
+ * Limits what a node sends to one peer on behalf of others, which is transactions and evidence (network.md, Link
+ * budgets). The receiver reads more slowly from a peer that exceeds its share, and that would delay the votes on the
+ * link too. This budget lies far below that share, so no third party can cause such a delay by making this node forward
+ * something. Not thread-safe.
  */
 public final class LinkBudget {
-    /** The refill of each millisecond, which makes about 8 MB a second. */
+    /** The budget grows by this many bytes in each millisecond, which makes about 8 MB a second. */
     public static final long BYTES_PER_MILLI = 8 * 1024;
 
-    /** The most that can be saved up. */
+    /** The budget of an idle link grows up to this many bytes. */
     public static final long BURST_BYTES = 2 << 20;
 
     /** The fixed cost of a message. It limits a link to 1,000 messages a second, however short they are. */
@@ -22,7 +23,7 @@ public final class LinkBudget {
     private long balance = BURST_BYTES;
     private BlockTime refilledAt = BlockTime.EPOCH;
 
-    /** The cost of a message, in bytes. */
+    /** Returns the cost of a message, in bytes. */
     public static long cost(Message message) {
         return MESSAGE_BYTES + MessageFootprint.of(message);
     }
@@ -34,7 +35,10 @@ public final class LinkBudget {
         refilledAt = now;
     }
 
-    /** Whether another message may be sent. It may overdraw the budget, so that a long message is never stuck. */
+    /**
+     * Returns whether another message may be sent. That message may overdraw the budget, so that a long one is never
+     * stuck.
+     */
     boolean hasRoom() {
         return balance > 0;
     }

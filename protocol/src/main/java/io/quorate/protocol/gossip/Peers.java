@@ -25,7 +25,7 @@ import java.util.TreeMap;
 
 /** The connected peers, with their last status and the certificates that each is known to hold. */
 public final class Peers {
-    /** Number of certificates that are remembered for each peer; the oldest is dropped. */
+    /** The number of certificates that are remembered for each peer. Beyond it the oldest is dropped. */
     private static final int MAX_KNOWN_CERTIFICATES = 64;
 
     private final TreeMap<PeerId, Peer> peers = new TreeMap<>();
@@ -48,7 +48,10 @@ public final class Peers {
             this.validator = validator;
         }
 
-        /** The peer's index in a validator set; cached for the last set. */
+        /**
+         * Returns the peer's index in a validator set. The result for the last set is cached, because every vote needs
+         * it.
+         */
         Optional<ValidatorIndex> index(ValidatorSet set) {
             if (indexedBy.isEmpty() || !indexedBy.get().equals(set)) {
                 indexedBy = Optional.of(set);
@@ -63,7 +66,7 @@ public final class Peers {
         }
     }
 
-    /** Called when a peer connects; {@code validator} is the consensus key that it proved to hold, if any. */
+    /** Adds a peer that has connected. The key is the consensus key that the peer has proved to hold, if any. */
     public void connected(PeerId id, Optional<PublicKey> validator) {
         Peer fresh = new Peer(validator);
         Optional.ofNullable(peers.put(id, fresh)).ifPresent(this::forget);
@@ -83,17 +86,17 @@ public final class Peers {
         peer.fullyConnectedIn = in;
     }
 
-    /** Called when a peer disconnects. */
+    /** Removes a peer that has disconnected. */
     public void disconnected(PeerId id) {
         Optional.ofNullable(peers.remove(id)).ifPresent(this::forget);
     }
 
-    /** All connected peers, in the order of their ids. */
+    /** Returns all connected peers, in the order of their ids. */
     public List<PeerId> all() {
         return List.copyOf(peers.keySet());
     }
 
-    /** Whether a peer is connected. */
+    /** Returns whether a peer is connected. */
     public boolean has(PeerId id) {
         return peers.containsKey(id);
     }
@@ -103,7 +106,7 @@ public final class Peers {
         return peer == null ? Optional.empty() : peer.index(set);
     }
 
-    /** The peer of a validator, if that is directly connected. */
+    /** Returns the peer of a validator, if that is directly connected. */
     public Optional<PeerId> of(ValidatorIndex validator, ValidatorSet set) {
         for (Map.Entry<PeerId, Peer> entry : peers.entrySet()) {
             if (entry.getValue().is(validator, set)) {
@@ -113,7 +116,7 @@ public final class Peers {
         return Optional.empty();
     }
 
-    /** All peers with a validator's key; more than one if several nodes run with it. */
+    /** Returns all peers with a validator's key. There are several if several nodes run with that key. */
     List<PeerId> allOf(ValidatorIndex validator, ValidatorSet set) {
         return peers.entrySet().stream()
                 .filter(entry -> entry.getValue().is(validator, set))
@@ -121,7 +124,7 @@ public final class Peers {
                 .toList();
     }
 
-    /** The validators of a set that are directly connected, {@code self} included. */
+    /** Returns the validators of a set that are directly connected, {@code self} included. */
     public Signers connected(ValidatorSet set, Optional<ValidatorIndex> self) {
         if (countedIn.isEmpty() || !countedIn.get().equals(set)) {
             counted.clear();
@@ -133,7 +136,7 @@ public final class Peers {
         return Signers.of(set.size(), connected);
     }
 
-    /** Called when a peer sent its status. */
+    /** Records the latest status of a peer. */
     public void record(PeerId id, Status status) {
         Peer peer = peers.get(id);
         if (peer != null) {
@@ -144,7 +147,7 @@ public final class Peers {
         }
     }
 
-    /** Records that a peer holds a certificate: it sent it, or cast a vote that requires it. */
+    /** Records that a peer holds a certificate, because it has sent the certificate or cast a vote that requires it. */
     public void recordHasCertificate(PeerId id, Subject certificate) {
         Peer peer = peers.get(id);
         if (peer != null) {
@@ -155,7 +158,10 @@ public final class Peers {
         }
     }
 
-    /** Called when a peer sent a vote of its own. */
+    /**
+     * Records what a peer's own vote reveals: it has reached the vote's round, and if it votes to finalize, it holds
+     * the notarization.
+     */
     public void recordOwnVote(PeerId id, Subject subject) {
         Peer peer = peers.get(id);
         if (peer != null) {
@@ -172,20 +178,20 @@ public final class Peers {
         }
     }
 
-    /** The last status of a peer. */
+    /** Returns the last status of a peer. */
     public Optional<Status> status(PeerId id) {
         Peer peer = peers.get(id);
         return peer == null ? Optional.empty() : peer.status;
     }
 
-    /** The finalized height in a peer's last status. */
+    /** Returns the finalized height in a peer's last status. */
     public Height finalizedHeight(PeerId id) {
         return status(id).map(Status::finalizedHeight).orElse(Height.ZERO);
     }
 
     /**
-     * The greatest finalized height that at least one honest validator reports: validators with more power than may be
-     * Byzantine report at least this height. Empty if too few validators are connected.
+     * Returns the greatest finalized height that an honest validator is certain to have reached. Validators with more
+     * power than may be Byzantine report at least this height. It is empty if too few validators are connected.
      */
     public Optional<Height> credibleHeight(ValidatorSet set) {
         List<PeerId> highestFirst = new ArrayList<>(peers.keySet());
@@ -203,9 +209,10 @@ public final class Peers {
         return Optional.empty();
     }
 
-    /** Whether a peer holds a certificate, or, unless it is a finalization, is in a later view already. */
+    /** Returns whether a peer has no use for a certificate, because it holds the certificate or has left its view. */
     public boolean hasOrIsPast(PeerId id, Certificate certificate) {
-        // consensus.md, Relay
+        // consensus.md, Relay: a peer in a later view still needs a finalization, because it may have advanced on the
+        // notarization alone.
         Peer peer = peers.get(id);
         boolean finalization = certificate.kind() == VoteKind.FINALIZE;
         if (peer == null || (!finalization && peer.highest.isAfter(certificate.round()))) {
@@ -236,7 +243,7 @@ public final class Peers {
         };
     }
 
-    /** All peers; those that are past a round, and so should hold its certificates, come first. */
+    /** Returns all peers. Those that have left a round come first, because they should hold its certificates. */
     public List<PeerId> likelyToHold(Round round) {
         List<PeerId> likely = new ArrayList<>();
         List<PeerId> others = new ArrayList<>();
@@ -245,10 +252,10 @@ public final class Peers {
         return likely;
     }
 
-    /** The peers that do not report a direct connection to a validator. */
+    /** Returns the peers that do not report a direct connection to a validator. */
     public List<PeerId> notConnectedTo(ValidatorIndex author, ValidatorSet set, Round round) {
         if (fullyConnected.getOrDefault(round.epoch(), 0) == peers.size()) {
-            // The usual case: everybody is connected to all validators, so the peers need not be checked one by one.
+            // Usually every peer is connected to all validators, and the peers need not be checked one by one.
             return List.of();
         }
         List<PeerId> others = new ArrayList<>();

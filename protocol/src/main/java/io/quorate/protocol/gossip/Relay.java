@@ -18,21 +18,26 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * Forwards certificates, once, to peers that have not shown within Delta/4 that they hold them, and proposals to the
- * next leader. See consensus.md, Relay and Fetch. When the queue is full, the oldest entry is dropped; status messages
- * make up for that.
+ * Forwards each new certificate once to the peers that have not shown within Delta/4 that they hold it, and each
+ * proposal to the next leader. Most peers form a certificate themselves, so the wait saves nearly all of this traffic.
+ * See consensus.md, Relay and Fetch.
+ *
+ * <p>When the queue is full, the oldest entry is dropped. The answers to status messages make up for that.
  */
 public final class Relay {
     private static final int CAPACITY = 1_024;
 
-    /** Timer ticks until an entry is due. A tick is half of the delay, and the first one may be partial. */
+    /**
+     * An entry is due after this many ticks of the relay's own timer. A tick is half of the delay, and the first one
+     * may be partial.
+     */
     private static final int DUE_TICKS = 3;
 
     private final Peers peers;
     private final Network network;
     private final Timers timers;
 
-    /** In order of time. */
+    /** The entries that are not due yet, oldest first. */
     private final Deque<Entry> waiting = new ArrayDeque<>();
 
     private Duration period;
@@ -40,7 +45,7 @@ public final class Relay {
     private long tick;
 
     private sealed interface Entry {
-        /** The timer tick in which the entry was added. */
+        /** Returns the timer tick in which the entry was added. */
         long tick();
 
         record OfCertificate(long tick, Certificate certificate) implements Entry {}
@@ -48,7 +53,7 @@ public final class Relay {
         record OfProposal(long tick, Proposal proposal, ValidatorIndex nextLeader) implements Entry {}
     }
 
-    /** Forwards an entry after a quarter of {@code delta} to 1.5 times that. */
+    /** Creates a relay that forwards an entry after between 2/8 and 3/8 of {@code delta}. */
     public Relay(Peers peers, Network network, Timers timers, Duration delta) {
         this.peers = peers;
         this.network = network;
@@ -80,7 +85,7 @@ public final class Relay {
     }
 
     private void arm() {
-        // One timer for all entries: with one for each, every certificate would wake the replica a second time.
+        // All entries share one timer. With a timer for each, every certificate would wake the replica a second time.
         if (!armed) {
             armed = true;
             timers.arm(new Timer.Relay(), period);
@@ -88,7 +93,7 @@ public final class Relay {
     }
 
     /**
-     * Called when the timer fires; forwards the entries that are due.
+     * Forwards the entries that are due. The replica calls this when the timer fires.
      *
      * @param newest the highest finalization held; lower ones are not forwarded any more
      * @param voted whether a validator is known to have voted for a subject

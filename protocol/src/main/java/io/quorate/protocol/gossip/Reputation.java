@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * the two tables holds {@link #MAX_PEERS} peers, and then forgets the one with the oldest fault or ban. Thread-safe.
  */
 public final class Reputation {
-    /** Maximum number of peers with a penalty score, and of those that the operator has banned. */
+    /** The maximum number of peers with a penalty score, and of those that the operator has banned. */
     public static final int MAX_PEERS = 4_096;
 
     static final int BAN_THRESHOLD = 100;
@@ -64,7 +64,7 @@ public final class Reputation {
     private long changes;
 
     /**
-     * Creates a record without faults.
+     * Creates a reputation in which no peer has a fault.
      *
      * @param first duration of a peer's first ban for faults
      * @param longest maximum duration of a ban for faults
@@ -117,7 +117,7 @@ public final class Reputation {
         }
     }
 
-    /** A peer's current penalty score, rounded. */
+    /** Returns a peer's current penalty score, rounded. */
     public synchronized int penaltyScore(PeerId peer) {
         Standing standing = standings.get(peer);
         return standing == null ? 0 : (int) Math.round(standing.scoreAt(wallMillis.getAsLong()));
@@ -131,7 +131,7 @@ public final class Reputation {
     }
 
     /**
-     * The remaining time of a peer's ban; empty if the peer is not banned.
+     * Returns the remaining time of a peer's ban, or nothing if the peer is not banned.
      *
      * @param exempt as in {@link #penalize}. A ban for faults ends when its peer becomes a member
      */
@@ -145,7 +145,7 @@ public final class Reputation {
         return left > 0 ? Optional.of(Duration.ofMillis(left)) : Optional.empty();
     }
 
-    /** The operator's bans that have not ended, for storing them. */
+    /** Returns the operator's bans that have not ended, for storing them. */
     public synchronized List<OperatorBan> operatorBans() {
         long now = wallMillis.getAsLong();
         return operatorBans.values().stream()
@@ -155,14 +155,14 @@ public final class Reputation {
 
     /** Restores the operator's bans after a restart. */
     public synchronized void restore(List<OperatorBan> stored) {
-        // If the clock was wrong before, a ban must still end.
+        // The stored time may come from a clock that was far ahead. It is capped, so that the ban still ends.
         long latest = wallMillis.getAsLong() + MAX_RESTORED.toMillis();
         for (OperatorBan ban : stored) {
             putLast(operatorBans, ban.peer(), new OperatorBan(ban.peer(), Math.min(ban.untilMillis(), latest)));
         }
     }
 
-    /** A counter that grows with each ban by the operator. */
+    /** Returns a counter that grows with each ban by the operator, so that the caller knows when to store the bans. */
     public synchronized long changes() {
         return changes;
     }

@@ -16,17 +16,21 @@ import java.util.Optional;
 
 /** Answers the statuses and requests of peers, within the quota of each. */
 public final class RequestServer {
-    /** Fixed cost of answering a request, counted against the peer's quota in addition to the bytes sent. */
+    /**
+     * The fixed cost of answering a request. It counts against the peer's quota in addition to the bytes that are sent.
+     */
     private static final int REQUEST_COST_BYTES = 4 * 1024;
 
     private static final int STATUS_COST_BYTES = 64 * 1024;
 
-    /** Cost of evidence that repeats what is known, and of a vote sent against a status. */
+    /**
+     * The cost of evidence that repeats what is known, and of a contradicting vote that is sent in answer to a status.
+     */
     private static final int DUPLICATE_COST_BYTES = 32 * 1024;
 
     /**
-     * The minimum that an untrusted peer pays for stored blocks. The replica's thread may wait for several reads of the
-     * disk.
+     * A peer that is no validator pays at least this much for stored blocks, because the replica's thread may have to
+     * wait for several reads of the disk.
      */
     private static final int STORED_COST_BYTES = 64 * 1024;
 
@@ -43,7 +47,7 @@ public final class RequestServer {
     private Round roundAtTick = Round.GENESIS;
     private boolean settled;
 
-    /** Answers from {@code store} and {@code consensus} through {@code network}. */
+    /** Creates a server that answers from {@code store} and {@code consensus} through {@code network}. */
     public RequestServer(
             Peers peers,
             Network network,
@@ -59,7 +63,7 @@ public final class RequestServer {
         this.statusGossip = statusGossip;
     }
 
-    /** Called each tick; pays off the costs of answers. */
+    /** Refills the quotas, and notes whether the round has changed. The replica calls this in each tick. */
     public void onTick() {
         quota.refill(peers::has);
         Round round = consensus.state().round();
@@ -76,23 +80,25 @@ public final class RequestServer {
         if (!tryCharge(from, STATUS_COST_BYTES)) {
             return;
         }
-        // consensus.md, Evidence: votes that contradict those of the peer
+        // consensus.md, Evidence: the status lists odd votes that the peer holds. A vote that contradicts one of them
+        // completes the evidence there.
         for (Vote vote : consensus.conflictingVotes(status.dissent())) {
             chargeDuplicate(from);
             network.send(from, new Message.VoteMessage(vote));
         }
         ConsensusState state = consensus.state();
-        // Whether the view has not changed since the tick before the last one.
+        // Missing votes are sent only if the view has lasted for a whole tick. Before that they are probably still in
+        // transit.
         boolean still = settled && state.round().equals(roundAtTick);
         statusGossip.answer(message -> answer(from, message), status, state, () -> boundary(state), newest, still);
     }
 
-    /** The finalization of the previous epoch's last block. */
+    /** Returns the finalization of the previous epoch's last block. */
     private Optional<Certificate> boundary(ConsensusState state) {
         return BlockStore.ifReadable(() -> store.finalization(state.epoch().height()));
     }
 
-    /** A peer asks for the certificates of a round, or else for its votes. */
+    /** Answers with the certificates of a round, or with its votes if there is no certificate. */
     public void onVoteRequest(PeerId from, Round round) {
         if (!tryCharge(from, REQUEST_COST_BYTES)) {
             return;
@@ -111,7 +117,7 @@ public final class RequestServer {
         }
     }
 
-    /** A peer asks for a block by id. */
+    /** Answers with a block that was requested by id, if this replica has it. */
     public void onBlockRequest(PeerId from, Message.BlockRequest request) {
         if (!tryCharge(from, REQUEST_COST_BYTES)) {
             return;
@@ -136,7 +142,7 @@ public final class RequestServer {
                 .filter(certificate -> certificate.subject().block().equals(block.id()));
     }
 
-    /** A peer asks for finalized blocks. */
+    /** Answers with the final blocks of a range of heights. */
     public void onRangeRequest(PeerId from, Message.RangeRequest request) {
         if (tryCharge(from, REQUEST_COST_BYTES)) {
             charge(from, Math.max(minStoredBlockCost(from), catchUp.serve(from, request)));
@@ -147,7 +153,10 @@ public final class RequestServer {
         return isValidator(peer) ? 0 : STORED_COST_BYTES;
     }
 
-    /** Whether to look at a message that seems to repeat what is known. If so, it counts against the peer's quota. */
+    /**
+     * Charges a peer for a message that seems to repeat what is known. Returns false if its quota is used up, and the
+     * message should be dropped.
+     */
     public boolean tryChargeDuplicate(PeerId from) {
         return tryCharge(from, DUPLICATE_COST_BYTES);
     }
@@ -181,7 +190,10 @@ public final class RequestServer {
         quota.charge(account(from), isValidator(from), bytes);
     }
 
-    /** All nodes of a validator share one account, so that a new node key does not clear its debt. */
+    /**
+     * Returns the account that pays for a peer. All nodes of a validator share one, so that a new node key does not
+     * clear its debt.
+     */
     private PeerId account(PeerId peer) {
         return peers.validator(peer, consensus.state().epoch().set())
                 .map(index -> new PeerId("validator " + index))

@@ -88,7 +88,7 @@ public final class SentBlocks implements Network {
         return true;
     }
 
-    /** Called when a peer disconnects, which loses the copies that were on their way to it. */
+    /** Forgets the copies for a peer that has disconnected, because they were lost with the connection. */
     public void disconnected(PeerId peer) {
         sentAt.keySet().removeIf(copy -> copy.peer().equals(peer));
     }

@@ -18,16 +18,17 @@ import java.util.function.Predicate;
  * disconnect. Not thread-safe.
  */
 public final class ServingQuota {
-    /** Maximum debt of a peer at which it is still served, and the amount paid off for each validator per tick. */
+    /** A peer is served while its debt is below this many bytes. Each tick pays off as much for each validator. */
     private static final int PEER_QUOTA_BYTES = 4 << 20;
 
     /**
-     * Bytes paid off per tick for all non-validators together. If their total debt exceeds this, only those without any
-     * debt are served. The smallest debts are paid first, so that modest peers are served however much others ask for.
+     * Each tick pays off this many bytes for all other peers together. While their total debt is higher, only those
+     * without any debt are served. The smallest debts are paid first, so that modest peers are served however much
+     * others ask for.
      */
     private static final int UNTRUSTED_QUOTA_BYTES = 4 << 20;
 
-    /** Five seconds. */
+    /** A new peer gets an account of its own after this many ticks, which is five seconds. */
     static final int PROBATION_TICKS = 20;
 
     private final Map<PeerId, Account> validators = new TreeMap<>();
@@ -40,7 +41,7 @@ public final class ServingQuota {
         private long ticks;
     }
 
-    /** Whether to serve a peer. If so, {@code bytes} are added to its debt. */
+    /** Returns whether a peer may be served, and if so adds {@code bytes} to its debt. */
     public boolean tryCharge(PeerId peer, boolean validator, long bytes) {
         long before = account(peer, validator).debt;
         if (before >= PEER_QUOTA_BYTES || (!validator && before > 0 && untrustedDebt >= UNTRUSTED_QUOTA_BYTES)) {
@@ -61,7 +62,7 @@ public final class ServingQuota {
         return validator || own.ticks >= PROBATION_TICKS ? own : newPeers;
     }
 
-    /** Called each tick; pays off debts, and forgets the untrusted peers that are not {@code connected}. */
+    /** Pays off the debts of one tick, and forgets the peers that are neither validators nor {@code connected}. */
     public void refill(Predicate<PeerId> connected) {
         validators.values().forEach(account -> account.debt -= PEER_QUOTA_BYTES);
         validators.values().removeIf(account -> account.debt <= 0);

@@ -10,9 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Repeats certificates and own votes, at a limited rate, while nothing becomes final. See consensus.md, Standstill. */
+/**
+ * Repeats certificates and this replica's own votes, at a limited rate, while nothing becomes final. After a partition
+ * the validators may be in different views, each lacking a message that nobody would otherwise send again. See
+ * consensus.md, Standstill.
+ */
 public final class Standstill {
-    /** Bytes per second to each peer. */
+    /** At most this many bytes are repeated to each peer in a second. */
     private static final int BUDGET_BYTES = 16 * 1024;
 
     private static final int VOTE_BYTES = 200;
@@ -24,20 +28,20 @@ public final class Standstill {
     private int stalledTicks;
     private int rotation;
 
-    /** Ticks to wait until long certificates are paid for. */
+    /** The number of ticks in which nothing is sent, because long certificates have overdrawn the budget. */
     private int pauseTicks;
 
-    /**
-     * Begins after {@code timeoutTicks} ticks without finality. The byte budget is per second, so it needs the tick
-     * rate.
-     */
+    /** Creates an instance that begins to repeat after {@code timeoutTicks} ticks without finality. */
     public Standstill(Network network, int timeoutTicks, int ticksPerSecond) {
         this.network = network;
         this.timeoutTicks = timeoutTicks;
         this.budgetBytes = BUDGET_BYTES / ticksPerSecond;
     }
 
-    /** Called each tick; {@code newest} is the highest finalization held. */
+    /**
+     * Counts a tick, and repeats the next messages if finality has stood still for long enough. The argument {@code
+     * newest} is the highest finalization that is held.
+     */
     public void onTick(ConsensusState state, Optional<Certificate> newest) {
         if (!state.finalized().equals(finalized)) {
             finalized = state.finalized();
@@ -59,7 +63,8 @@ public final class Standstill {
             budget -= size(first);
         }
         List<Message> rest = rest(state);
-        // At least one of the rest is sent: long certificates at the beginning may exceed the budget alone.
+        // At least one further message is sent in each turn, because the first certificates alone may exceed the
+        // budget.
         for (int i = 0; i < rest.size() && (budget > 0 || i == 0); i++) {
             rotation = (rotation + 1) % rest.size();
             network.broadcast(rest.get(rotation));

@@ -15,22 +15,29 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Builds this replica's status, and answers a peer's status with the certificates and votes that it lacks. */
+/**
+ * Builds this replica's status, and answers a peer's status with the certificates and votes that it lacks. A
+ * <i>status</i> is a periodic summary of a replica's round, its finality and what it holds. The exchange repairs any
+ * message that was lost.
+ */
 public final class StatusGossip {
-    /** Maximum number of messages in answer to one status. The next status asks for the rest. */
+    /** The maximum number of messages in answer to one status. The peer's next status shows what it still lacks. */
     private static final int MAX_RESPONSE_MESSAGES = 64;
 
-    /** A certificate counts as one more message for each of these bytes, so that votes never wait behind megabytes. */
+    /**
+     * A certificate counts as one more message for each such number of bytes, so that votes never wait behind megabytes
+     * of certificates.
+     */
     private static final int BYTES_PER_MESSAGE = 16 * 1024;
 
     private final Peers peers;
 
-    /** Gossips with {@code peers}. */
+    /** Creates the status gossip of a replica with these peers. */
     public StatusGossip(Peers peers) {
         this.peers = peers;
     }
 
-    /** This replica's status; {@code dissent} are its votes for subjects that got no quorum. */
+    /** Returns this replica's status. The dissent is the votes that it holds for subjects that got no quorum. */
     public Status of(ConsensusState state, List<VoteHoldings> dissent) {
         return new Status(
                 state.round(),
@@ -96,10 +103,11 @@ public final class StatusGossip {
         }
         boolean decidedHere = held.notarized() || held.nullified();
         for (Vote vote : state.votes(held.view())) {
-            // Votes are not needed once there is a certificate; finalize votes are needed even if there is a
-            // notarization.
+            // A certificate replaces the votes that form it. A notarization does not replace the finalize votes of its
+            // view.
             boolean useful = vote.subject().kind() == VoteKind.FINALIZE ? !held.finalized() : !decidedHere;
-            // Only subjects that fit into a status: for others the peer could not show that it has the votes.
+            // Only votes for subjects that fit into a status are sent. The peer could not show that it has received the
+            // others, and would get them again and again.
             boolean advertised =
                     held.votes().stream().anyMatch(holding -> holding.subject().equals(vote.subject()));
             if (useful && advertised && sent < budget && !hasVote(their, vote)) {

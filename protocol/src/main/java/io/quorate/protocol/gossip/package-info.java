@@ -1,6 +1,10 @@
 /**
- * Decides which messages go to which peers, and which peer to ask for missing data. Runs on the replica's thread and
- * does no I/O: messages leave through {@code port.Network}.
+ * Decides which messages go to which peers, and which peer to ask for missing data. These classes run on the
+ * replica's thread and do no I/O: messages leave through {@code port.Network}.
+ *
+ * <p>A peer is <i>untrusted</i> unless it has proved that it holds the consensus key of a current validator. Anybody can
+ * create any number of untrusted peers, so together they get a limited share of this node's work, and validators are
+ * asked first. The terms of the protocol are explained in the package {@code consensus}.
  *
  * <pre>
  *   Peers          the connected peers, and what each is known to hold
@@ -17,7 +21,8 @@
  *   ServingQuota   limits how much each peer may request
  * </pre>
  *
- * <p>Every table is bounded by the number of peers, the window of views or a stated limit. May depend on {@code types},
+ * <p>Every table is bounded by the number of peers, the window of views or a stated limit. This package may
+ * depend on {@code types},
  * {@code codec}, {@code ingress}, {@code port}, {@code consensus} and {@code crypto}.
  */
 @org.jspecify.annotations.NullMarked

@@ -7,7 +7,7 @@ import io.quorate.protocol.port.Application.Share;
  * charge covers the time since the previous one. A meter is used by one thread.
  */
 public interface AdmissionMeter {
-    /** Charges nobody, for callers without a clock. */
+    /** A meter that charges nobody, for callers without a clock. */
     AdmissionMeter NONE = new AdmissionMeter() {
         @Override
         public boolean hasTimeLeft(Share signer) {
@@ -21,7 +21,7 @@ public interface AdmissionMeter {
         public void chargePeer() {}
     };
 
-    /** Whether a member may cause further work now. */
+    /** Returns whether a member may cause further work now. */
     boolean hasTimeLeft(Share signer);
 
     /** Charges the member that signed the transaction. */

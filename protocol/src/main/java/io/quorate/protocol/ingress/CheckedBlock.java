@@ -9,7 +9,10 @@ import io.quorate.protocol.types.Vote;
 import java.util.List;
 import java.util.Optional;
 
-/** A verified block. If it is invalid for a reason that shows without executing it, {@code flaw} says why. */
+/**
+ * A block that ingress has checked. If it is invalid for a reason that shows without executing it, {@code flaw} says
+ * why.
+ */
 public record CheckedBlock(Block block, Optional<Flaw> flaw) {
     /**
      * Why a block is invalid whatever the state is. This is the proposer's fault, not that of the peer that sent it.
@@ -27,17 +30,19 @@ public record CheckedBlock(Block block, Optional<Flaw> flaw) {
         record ForeignTransaction() implements Flaw {}
     }
 
-    /** A block without a flaw. */
+    /** Returns a checked block without a flaw. */
     public static CheckedBlock good(Block block) {
         return new CheckedBlock(block, Optional.empty());
     }
 
-    /** Whether the block has no flaw. */
+    /** Returns whether the block has no flaw. */
     public boolean isGood() {
         return flaw.isEmpty();
     }
 
-    /** The evidence against the proposer that follows from this block's flaw and a notarize vote for the block. */
+    /**
+     * Returns the evidence against the proposer that follows from this block's flaw and a notarize vote for the block.
+     */
     public Optional<Evidence> evidenceFor(Vote notarize) {
         BlockHeader header = block.header();
         if (flaw.isEmpty()
@@ -61,7 +66,7 @@ public record CheckedBlock(Block block, Optional<Flaw> flaw) {
         return Optional.empty();
     }
 
-    /** Whether the header exceeds a limit; then the body was not checked. */
+    /** Returns whether the header exceeds a limit, in which case the body was not checked. */
     public boolean isOverLimits() {
         return flaw.filter(Flaw.OverLimits.class::isInstance).isPresent();
     }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * evict another member's transactions, and then replay them at that member's cost. Thread-safe.
  */
 final class CheckedTransactions {
-    /** More than a mempool holds. */
+    /** The table holds more transactions than a mempool does, so that pending ones are not normally evicted. */
     static final int CAPACITY = 16_384;
 
     /** What is known about a transaction. */

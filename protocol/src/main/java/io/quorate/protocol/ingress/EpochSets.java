@@ -18,10 +18,15 @@ import java.util.TreeMap;
  * epochs may be wrong. With this, all sets of the evidence window usually fit into the limits.
  */
 public final class EpochSets {
-    /** Maximum number of epochs: two evidence windows if epochs last 20 s. Older ones are dropped. */
+    /**
+     * The maximum number of epochs, which covers two evidence windows if an epoch lasts 20 s. Older epochs are dropped.
+     */
     public static final int MAX_EPOCHS = 8_192;
 
-    /** Maximum number of members of all sets, with shared sets counted once: some 20 MB. Older sets are dropped. */
+    /**
+     * The maximum number of validators in all sets, with shared sets counted once. They take about 20 MB. Older sets
+     * are dropped.
+     */
     static final int MAX_MEMBERS = 100_000;
 
     private final NavigableMap<Epoch, ValidatorSet> sets;
@@ -33,19 +38,22 @@ public final class EpochSets {
         this.limits = limits;
     }
 
-    /** One epoch whose limits are unknown, as they are offline: only what no chain allows is over them. */
+    /**
+     * Returns the sets of one epoch whose block limits are unknown, as in offline verification. A block is then over
+     * the limits only if no chain allows it.
+     */
     public static EpochSets of(Epoch epoch, ValidatorSet set) {
         return of(epoch, set, Parameters.MAX_LIMITS);
     }
 
-    /** One epoch. */
+    /** Returns the sets of one epoch with its block limits. */
     public static EpochSets of(Epoch epoch, ValidatorSet set, BlockLimits limits) {
         return new EpochSets(
                 new TreeMap<>(Collections.singletonMap(epoch, set)),
                 new TreeMap<>(Collections.singletonMap(epoch, limits)));
     }
 
-    /** These sets and one more. Beyond the limits the oldest are dropped, but at least two are kept. */
+    /** Returns these sets and one more. Beyond the limits the oldest sets are dropped, but at least two are kept. */
     public EpochSets with(Epoch epoch, ValidatorSet set, BlockLimits blockLimits) {
         TreeMap<Epoch, ValidatorSet> copy = new TreeMap<>(sets);
         copy.put(epoch, set);
@@ -60,7 +68,7 @@ public final class EpochSets {
         return new EpochSets(copy, kept);
     }
 
-    /** Lets consecutive past epochs with the same members share one set; returns the total number of members. */
+    /** Lets consecutive past epochs with the same members share one set. Returns the total number of members. */
     private static long share(NavigableMap<Epoch, ValidatorSet> sets) {
         long members = sets.lastEntry().getValue().size();
         Optional<ValidatorSet> before = Optional.empty();
@@ -94,22 +102,22 @@ public final class EpochSets {
         return true;
     }
 
-    /** The set of an epoch, if known. */
+    /** Returns the set of an epoch, if known. */
     public Optional<ValidatorSet> get(Epoch epoch) {
         return Optional.ofNullable(sets.get(epoch));
     }
 
-    /** The block limits of an epoch; the upper ends of their ranges if it is unknown. */
+    /** Returns the block limits of an epoch, or the largest limits that any chain may have if the epoch is unknown. */
     public BlockLimits limits(Epoch epoch) {
         return limits.getOrDefault(epoch, Parameters.MAX_LIMITS);
     }
 
-    /** The latest epoch with a known set. */
+    /** Returns the latest epoch with a known set. */
     public Epoch latest() {
         return sets.lastKey();
     }
 
-    /** The earliest epoch with a known set. */
+    /** Returns the earliest epoch with a known set. */
     public Epoch earliest() {
         return sets.firstKey();
     }

@@ -14,12 +14,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Predicts which votes the replica will not need. The votes of a view arrive together, so most are verified before the
- * replica has formed their certificate. This class counts the verified ones, and assumes that the replica votes alike.
- * See consensus.md, Evidence.
+ * Predicts which votes the replica will not need, so that their signatures need not be checked. The votes of a view
+ * arrive together, and most would be verified before the replica has formed their certificate. This class counts the
+ * verified ones, and assumes that the replica will vote for the same subject. Once those make a quorum, further votes
+ * are <i>surplus</i>. See consensus.md, Evidence.
  *
- * <p>A wrong prediction only moves a signature check to the replica's thread: once for each subject and validator, and
- * only for subjects that an honest validator signed. Thread-safe.
+ * <p>A wrong prediction only moves a signature check to the replica's thread. That happens at most once for each
+ * subject and validator, and only for subjects that an honest validator has signed. Thread-safe.
  */
 final class ExpectedQuorums {
     /** Beyond this number the subject that was seen first is forgotten, and its further votes are verified. */
@@ -51,7 +52,7 @@ final class ExpectedQuorums {
         this.replica = replica;
     }
 
-    /** Counts a verified vote that goes to the replica, if that accepts votes of its round. */
+    /** Counts a verified vote that goes to the replica, if the replica accepts votes of its round. */
     synchronized void add(Vote vote, EpochSets sets) {
         Round round = vote.subject().round();
         if (replica.leader(round).isEmpty()) {
@@ -72,7 +73,10 @@ final class ExpectedQuorums {
         }
     }
 
-    /** Whether a vote goes to the replica unverified. True at most once for a subject and a validator. */
+    /**
+     * Returns whether a vote may go to the replica unverified. That is allowed only once for a subject and a validator,
+     * so that forged copies cannot load the replica's thread.
+     */
     synchronized boolean trySkip(Vote vote) {
         Voters voters = subjects.get(vote.subject());
         if (voters == null

@@ -24,7 +24,8 @@ final class HeldMessages {
     private static final int VOTE_EPOCHS_AHEAD = 2;
 
     /**
-     * Blocks are held for this many epochs ahead: catch-up requests blocks in advance, and each may be its own epoch.
+     * Blocks are held for this many epochs ahead, because catch-up requests blocks in advance, and each block may end
+     * an epoch.
      */
     private static final int BLOCK_EPOCHS_AHEAD = 256;
 
@@ -53,14 +54,17 @@ final class HeldMessages {
         this.memory = memory;
     }
 
-    /** Whether a message of a future epoch is worth holding; {@code latest} is the latest epoch whose set is known. */
+    /**
+     * Returns whether a message of a future epoch is worth holding. The argument {@code latest} is the latest epoch
+     * whose set is known.
+     */
     static boolean isUseful(Epoch epoch, Epoch latest, Message message) {
         long ahead = epoch.number() - latest.number();
         return ahead > 0
                 && ahead <= (message instanceof Message.BlockResponse ? BLOCK_EPOCHS_AHEAD : VOTE_EPOCHS_AHEAD);
     }
 
-    /** Adds a message. */
+    /** Adds a message, and evicts others if the buffer is then over a limit. */
     synchronized void add(Held message) {
         PeerMessages own = byPeer.computeIfAbsent(message.from(), peer -> new PeerMessages());
         own.messages.addLast(new Arrival(arrivals++, message));
@@ -75,7 +79,7 @@ final class HeldMessages {
         }
     }
 
-    /** Removes one copy of a message; false if none is here any more. */
+    /** Removes one copy of a message. Returns false if it is no longer here. */
     synchronized boolean remove(Held message) {
         PeerMessages held = byPeer.getOrDefault(message.from(), new PeerMessages());
         Optional<Arrival> found = held.messages.stream()
@@ -138,7 +142,7 @@ final class HeldMessages {
         return count;
     }
 
-    /** Number of messages that were evicted so far. */
+    /** Returns the number of messages that were evicted so far. */
     synchronized long dropped() {
         return dropped;
     }

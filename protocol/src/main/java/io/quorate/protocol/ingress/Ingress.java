@@ -19,9 +19,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * The ingress of a replica: turns each message of a peer into an input, or holds it until its epoch begins.
+ * Turns each message of a peer into an input of the replica, or holds the message until its epoch begins.
  *
- * <p>Runs on other threads than the replica's, so that invalid messages cost the replica nothing. Thread-safe.
+ * <p>Ingress runs on other threads than the replica, so that signatures are checked in parallel and invalid messages
+ * cost the replica nothing. Thread-safe.
  */
 public final class Ingress {
     /** The memory for held messages where no budget is given, as in a simulation. */
@@ -33,45 +34,51 @@ public final class Ingress {
     private final TransactionAdmission admission;
 
     /**
-     * What a replica knows already, so that messages about it are not verified again. May be slightly out of date: then
-     * a message is verified needlessly, or a block is fetched that came with its proposal.
+     * What a replica knows already, so that messages about it are not verified again. The answers may be slightly out
+     * of date. At worst a message is then verified needlessly, or a block is fetched although it came with its
+     * proposal.
      */
     public interface Knowledge {
-        /** The known validator sets. */
+        /** Returns the known validator sets. */
         EpochSets epochSets();
 
-        /** Whether a certificate with this subject is held. */
+        /** Returns whether a certificate with this subject is held. */
         boolean holds(Subject subject);
 
-        /** Whether the offence that this unverified evidence claims to prove is known. */
+        /** Returns whether the offence that this unverified evidence claims to prove is known. */
         boolean knows(Evidence evidence);
 
-        /** The round of the finalized head. */
+        /** Returns the round of the finalized head. */
         Round finalized();
 
-        /** The current round. Its epoch is never before the latest of {@link #epochSets}. */
+        /** Returns the current round. Its epoch is never before the latest of {@link #epochSets}. */
         Round round();
 
-        /** The leader of a round; empty if the round is outside the window in which proposals are accepted. */
+        /**
+         * Returns the leader of a round, or nothing if the round is outside the window in which proposals are accepted.
+         */
         Optional<ValidatorIndex> leader(Round round);
 
-        /** The mempool refuses transactions that expire before this time. */
+        /** Returns the replica's time. The mempool rejects transactions that expire before it. */
         BlockTime time();
     }
 
     /** The memory that held messages may take. */
     public interface Memory {
-        /** Reports that they take this many bytes now; false if that is too many. Never false for fewer than before. */
+        /**
+         * Reports that the held messages now take this many bytes. Returns false if that is too many, which it never is
+         * for fewer bytes than before.
+         */
         boolean resize(long bytes);
     }
 
-    /** The ingress of a replica that shares its memory with nothing else. */
+    /** Creates the ingress of a replica that shares its memory with nothing else. */
     public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, TransactionCheck check) {
         this(verifier, own, replica, check, bytes -> bytes <= HELD_BYTES);
     }
 
     /**
-     * The ingress of one replica.
+     * Creates the ingress of one replica.
      *
      * @param own whether a key is one of the replica's; votes of these keys are always verified
      */
@@ -84,21 +91,24 @@ public final class Ingress {
         this.admission = new TransactionAdmission(verifier, check);
     }
 
-    /** Whether {@link #receive} reads the state and runs modules for this message, and so may take long. */
+    /** Returns whether {@link #receive} reads the state and runs modules for this message, and so may take long. */
     public static boolean readsState(Message message) {
         return message instanceof Message.TransactionsMessage batch
                 && !batch.transactions().isEmpty();
     }
 
     /**
-     * Reduces a message to what is still useful. For rounds at or below finality, only the vote of a proposal is, since
-     * it may prove an equivocation. So an old proposal costs one signature check. Expired transactions cost none; they
-     * are not a fault, since the sender may have been paused, or its clock may differ.
+     * Removes the parts of a message that are no longer useful, before they cost a signature check.
+     *
+     * <p>Of a proposal for a round at or below finality only the vote remains, because it may prove an equivocation.
+     * Expired transactions are removed. They are not a fault, because the sender may have been paused, or its clock may
+     * differ.
      */
     public Message reduce(Message message) {
         if (message instanceof Message.TransactionsMessage batch) {
             BlockTime time = replica.time();
-            // consensus.md, Idle: the round counts even if no transaction is left
+            // consensus.md, Idle: the message stays a pass for its round even if no transaction is left, because its
+            // sender's timers are running.
             return new Message.TransactionsMessage(
                     batch.round(),
                     batch.transactions().stream()
@@ -111,20 +121,23 @@ public final class Ingress {
                 : message;
     }
 
-    /** Number of signatures that {@link #receive} would check now, at most. Checks none itself. */
+    /** Returns the most signatures that {@link #receive} would check for a message now. This method checks none. */
     public int cost(Message message) {
         return verifier.cost(message, isKnown(message));
     }
 
     /**
-     * Verifies a message. The input is {@link Input.Received} or {@link Input.InvalidMessage}. It is empty if the message
-     * belongs to an epoch whose validator set is unknown: then the message is held if it may become useful.
+     * Verifies a message, and returns {@link Input.Received} or {@link Input.InvalidMessage}. It returns nothing if the
+     * validator set of the message's epoch is unknown. The message is then held if it may become useful.
      */
     public Optional<Input> receive(PeerId from, Message received) {
         return receive(from, received, AdmissionMeter.NONE);
     }
 
-    /** Like {@link #receive(PeerId, Message)}, and charges for the admission of pending transactions. */
+    /**
+     * Verifies a message like {@link #receive(PeerId, Message)}, and charges {@code meter} for the admission of
+     * transactions.
+     */
     public Optional<Input> receive(PeerId from, Message received, AdmissionMeter meter) {
         Message message = reduce(received);
         EpochSets sets = replica.epochSets();
@@ -143,7 +156,8 @@ public final class Ingress {
             return Optional.empty();
         }
         held.add(early);
-        // The epoch may have begun in the meantime, and its held messages may be taken already.
+        // The epoch may have begun on the replica's thread meanwhile, and the held messages may have been released
+        // before this one was added. It is then taken back and verified now.
         return !early.epoch().isAfter(replica.epochSets().latest()) && held.remove(early)
                 ? receive(from, message)
                 : Optional.empty();
@@ -159,7 +173,7 @@ public final class Ingress {
         });
     }
 
-    /** Called when a block became final, so that its transactions need no longer be remembered. */
+    /** Forgets the checks of a final block's transactions, which the state now rejects as replays. */
     public void finalized(Block block) {
         admission.finalized(block);
     }
@@ -170,7 +184,7 @@ public final class Ingress {
                 : certified(message).filter(replica::holds).isPresent();
     }
 
-    /** The subject of a message, or of the certificate that comes with it. */
+    /** Returns the subject of a vote or certificate, or of the certificate that comes with a proposal or a block. */
     private static Optional<Subject> certified(Message message) {
         return switch (message.kind()) {
             case VOTE -> Optional.of(((Message.VoteMessage) message).vote().subject());
@@ -214,12 +228,12 @@ public final class Ingress {
         held.forget(peer);
     }
 
-    /** Number of messages held for a future epoch. */
+    /** Returns the number of messages held for a future epoch. */
     public int held() {
         return held.count();
     }
 
-    /** Number of messages that were dropped so far, since too many were held. */
+    /** Returns the number of messages that were dropped so far, since too many were held. */
     public long dropped() {
         return held.dropped();
     }

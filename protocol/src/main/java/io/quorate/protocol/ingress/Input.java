@@ -18,7 +18,10 @@ import io.quorate.protocol.types.Vote;
 import java.util.List;
 import java.util.Optional;
 
-/** An input of a replica. Inputs are plain data, so that they can be recorded and replayed. */
+/**
+ * An input of a replica: everything that can change its state. Inputs are plain data, so the simulator can produce the
+ * same ones as a node.
+ */
 public sealed interface Input {
     /** Calls the method of the visitor for this kind of input. */
     void accept(Visitor visitor);
@@ -42,7 +45,7 @@ public sealed interface Input {
         void onReceived(Received input);
     }
 
-    /** A peer connected; {@code validator} is the consensus key that it proved to hold, if any. */
+    /** A peer has connected. The key is the consensus key that the peer has proved to hold, if any. */
     record Connected(PeerId peer, Optional<PublicKey> validator) implements Input {
         @Override
         public void accept(Visitor visitor) {
@@ -66,7 +69,7 @@ public sealed interface Input {
         }
     }
 
-    /** The signer began to serve this node. The signatures of its stored votes are verified. */
+    /** A remote signer has begun to serve this node. The signatures of its stored votes are verified. */
     record SignerOpened(List<SignerReply.HeldKey> keys) implements Input {
         public SignerOpened {
             keys = List.copyOf(keys);
@@ -78,7 +81,7 @@ public sealed interface Input {
         }
     }
 
-    /** The signer answered a request. The signature is verified. */
+    /** A remote signer has answered a request. The signature is verified. */
     record Signed(SigningRequest request, Signature signature) implements Input {
         @Override
         public void accept(Visitor visitor) {
@@ -101,7 +104,7 @@ public sealed interface Input {
         }
     }
 
-    /** A peer's message is invalid. */
+    /** A peer has sent an invalid message, for which it is penalized. */
     record InvalidMessage(PeerId from, PeerFault peerFault, String reason) implements Input {
         @Override
         public void accept(Visitor visitor) {
@@ -116,12 +119,15 @@ public sealed interface Input {
      *     the message proves
      */
     record Received(PeerId from, Message message, boolean known, Content content) implements Input {
-        /** Whether the message only repeats what the replica knows. It was not verified. */
+        /** Returns whether the message only repeats what the replica knows. It was not verified. */
         public boolean isRepeated() {
             return content instanceof Content.Repeated;
         }
 
-        /** Whether to wake the replica. Otherwise the message may wait for the next step, at the latest for a tick. */
+        /**
+         * Returns whether the message should wake the replica. Any other message waits for the next step, which comes
+         * with the next tick at the latest.
+         */
         public boolean isUrgent() {
             // In an idle network most messages are statuses, and their answers can wait.
             return !isRepeated() && !(message instanceof Message.StatusMessage);
@@ -133,7 +139,7 @@ public sealed interface Input {
         }
     }
 
-    /** The verified parts of a message. */
+    /** What a message means for the replica, with the parts that ingress has verified. */
     sealed interface Content {
         /** Calls the method of the visitor for this kind of content. */
         void accept(ContentVisitor visitor);
@@ -214,7 +220,10 @@ public sealed interface Input {
             }
         }
 
-        /** An unverified vote that the replica is not expected to need, given the verified ones before it. */
+        /**
+         * A vote that was not verified, because the verified votes before it are expected to complete its quorum. See
+         * {@link ExpectedQuorums}.
+         */
         record SurplusVote(Vote vote) implements Content {
             @Override
             public void accept(ContentVisitor visitor) {
@@ -231,7 +240,10 @@ public sealed interface Input {
             }
         }
 
-        /** The same without the block, which was not verified and must not be used. */
+        /**
+         * The vote and the certificate of a proposal whose block was not verified, and must not be used. See {@link
+         * ProposalFilter}.
+         */
         record ProposalVote(Verified<Vote> vote, Optional<Verified<Certificate>> entry) implements Content {
             @Override
             public void accept(ContentVisitor visitor) {

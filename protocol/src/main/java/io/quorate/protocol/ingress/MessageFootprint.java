@@ -11,10 +11,10 @@ import java.util.List;
 
 /** Estimates how much memory a message takes while it waits in a buffer. */
 public final class MessageFootprint {
-    /** Memory of a message without its transactions and signatures. */
+    /** The memory of a message without its transactions and signatures. */
     private static final long MESSAGE_BYTES = 512;
 
-    /** Memory of a vote, or of a subject with its voters. */
+    /** The memory of a vote, or of a subject with its voters. */
     private static final long VOTE_BYTES = 384;
 
     /** The numbers above include a signature of this length. */
@@ -22,7 +22,10 @@ public final class MessageFootprint {
 
     private MessageFootprint() {}
 
-    /** Estimated memory use in bytes. It is computed from the actual content, not from what a block's header states. */
+    /**
+     * Returns the estimated memory use in bytes. It is computed from the actual content, not from what a block's header
+     * states.
+     */
     public static long of(Message message) {
         return content(message)
                 + message.carriedVote().map(vote -> excess(vote.signature())).orElse(0L);

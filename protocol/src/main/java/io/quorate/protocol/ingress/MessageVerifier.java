@@ -23,7 +23,7 @@ final class MessageVerifier {
     private final ExpectedQuorums quorums;
 
     /**
-     * Verifies with {@code verifier}.
+     * Creates a verifier of messages.
      *
      * @param own whether a key is one of this replica's; votes of these keys are always verified
      */
@@ -44,7 +44,7 @@ final class MessageVerifier {
         return content(message, known, sets).map(content -> new Input.Received(from, message, known, content.value()));
     }
 
-    /** Number of signatures that {@link #verify} would check now, at most. */
+    /** Returns the number of signatures that {@link #verify} would check now, at most. */
     int cost(Message message, boolean known) {
         if (message instanceof Message.ProposalMessage proposal) {
             int entry = known
@@ -53,8 +53,8 @@ final class MessageVerifier {
             boolean withBody = proposals.decide(proposal) == ProposalFilter.Decision.VERIFY_ALL;
             return 1 + entry + (withBody ? verifier.uncached(proposal.proposal().block()) : 0);
         }
-        // Cached transactions of other messages count: their sender can evict them before they are verified, at any
-        // rate.
+        // The transactions of other messages count even if they are cached. Their sender could have them evicted from
+        // the cache before they are verified, and can send such messages at any rate.
         return known && message instanceof Message.CertificateMessage ? 0 : message.signatureCount();
     }
 
@@ -102,7 +102,8 @@ final class MessageVerifier {
 
     private Verdict<Content> vote(Vote vote, boolean known, EpochSets sets) {
         if ((known || quorums.trySkip(vote)) && !isOwn(vote, sets)) {
-            // A vote for a certified subject is only a heartbeat of its author.
+            // The vote cannot change a decision, so its signature is not checked here. The replica checks it if it
+            // needs the vote.
             return unverified(known ? new Content.KnownVote(vote) : new Content.SurplusVote(vote));
         }
         return verifier.vote(vote, sets).map(verified -> {
@@ -115,7 +116,10 @@ final class MessageVerifier {
         return new Verdict.Accepted<>(Verified.trusted(content));
     }
 
-    /** Whether a vote is of the own key. Such votes are always verified: see consensus.md, Persist before send. */
+    /**
+     * Returns whether a vote is of this replica's own key. Such a vote is always verified, because the journal may lack
+     * it: see consensus.md, Persist before send.
+     */
     private boolean isOwn(Vote vote, EpochSets sets) {
         return sets.get(vote.subject().round().epoch())
                 .filter(set -> set.contains(vote.validator()))
@@ -125,7 +129,7 @@ final class MessageVerifier {
 
     private Verdict<Content> proposal(Message.ProposalMessage message, boolean known, EpochSets sets) {
         Proposal proposal = message.proposal();
-        // A certificate of another epoch is ignored, since it does not allow to enter this view.
+        // A certificate of another epoch is ignored, because it cannot be the entry certificate of this view.
         Optional<Certificate> entry = message.entry()
                 .filter(certificate -> !known
                         && certificate.round().epoch().equals(proposal.round().epoch()));

@@ -9,16 +9,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Decides, without checking a signature, how much of a proposal is verified. Its vote costs one check, but its body up to
- * thousands, and any validator can sign any number of proposals. Thread-safe.
+ * Decides, without checking a signature, how much of a proposal is verified. The leader's vote costs one signature
+ * check, but the body of its block may cost thousands, and a validator can sign any number of proposals. Thread-safe.
  *
- * <p>Skipping a body is always safe. The vote still counts and still proves an equivocation, and a replica that needs the
- * block fetches it.
+ * <p>Skipping a body is always safe. The vote still counts and still proves an equivocation, and a replica that needs
+ * the block fetches it.
  */
 final class ProposalFilter {
     /**
-     * Bodies that are verified for each round and proposer. If the leader equivocates, the second may be the one that gets
-     * notarized. Each further thread that verifies at the same moment can add one.
+     * This many bodies are verified for each <i>slot</i>, which is a round and a proposer. If the leader equivocates,
+     * its second block may be the one that is notarized. Each further thread that verifies at the same moment can add
+     * one.
      */
     static final int BODIES_PER_ROUND = 2;
 
@@ -46,7 +47,7 @@ final class ProposalFilter {
         this.replica = replica;
     }
 
-    // consensus.md, Windows
+    // consensus.md, Windows: a body is verified only if the replica can use it soon, and only twice in a round.
     synchronized Decision decide(Message.ProposalMessage message) {
         Slot slot = Slot.of(message.proposal());
         Optional<ValidatorIndex> leader = replica.leader(slot.round());
@@ -59,8 +60,8 @@ final class ProposalFilter {
         while (!bodies.isEmpty() && isBelowWindow(bodies.firstKey().round())) {
             bodies.pollFirstEntry();
         }
-        // A leader could sign bodies for all its views of the window at once, and honest proposals would wait behind
-        // them.
+        // Only the current and the next view are due. A leader could otherwise send bodies for all its views in the
+        // window at once, and honest proposals would wait behind them.
         Round current = replica.round();
         boolean due = leader.isPresent()
                 && !slot.round().view().isAfter(current.view().next());
@@ -72,7 +73,10 @@ final class ProposalFilter {
         return replica.round().isAfter(round) && replica.leader(round).isEmpty();
     }
 
-    /** Whether the proposal's certificate, which is verified first, lets a lagging replica enter the proposal's view. */
+    /**
+     * Returns whether the proposal's certificate, which is verified first, lets a lagging replica enter the proposal's
+     * view.
+     */
     private boolean movesWindow(Message.ProposalMessage message) {
         Round round = message.proposal().round();
         return round.isAfter(replica.round())

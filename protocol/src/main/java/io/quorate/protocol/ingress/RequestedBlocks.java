@@ -10,9 +10,9 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * The blocks that one peer was asked for last. A block is verified only if it answers one of these requests, so a peer
- * cannot occupy the verifiers with blocks of its choice. An answer to an older request is no longer needed, since the
- * block has been requested from another peer. Not thread-safe.
+ * Remembers the blocks that were last requested from one peer. A block is verified only if it answers one of these
+ * requests, so a peer cannot occupy the verifiers with blocks of its choice. The answer to an older request is no
+ * longer needed, because that block has since been requested from another peer. Not thread-safe.
  */
 final class RequestedBlocks {
     private static final int MAX_RANGES = 2;
@@ -61,7 +61,7 @@ final class RequestedBlocks {
         ids.addLast(request.block());
     }
 
-    /** Whether a received block answers a request. Each requested block is accepted once. */
+    /** Returns whether a received block answers a request. Each requested block is accepted once. */
     boolean take(Block block) {
         if (ids.remove(block.id())) {
             return true;

@@ -20,7 +20,9 @@ import java.util.function.Consumer;
 public final class ResponseFilter implements Network {
     private static final int MAX_PEERS = 1_024;
 
-    /** More than a download requests from one peer at a time. */
+    /**
+     * The maximum number of snapshot replies that one peer may owe. A download requests fewer from a peer at a time.
+     */
     private static final int MAX_SNAPSHOT_REPLIES = 256;
 
     private final Network network;
@@ -36,7 +38,7 @@ public final class ResponseFilter implements Network {
         this.network = network;
     }
 
-    /** Whether to process a received message. Each request admits its response once. */
+    /** Returns whether a received message should be processed. Each request admits its response once. */
     public boolean admit(PeerId from, Message message) {
         return switch (message.kind()) {
             case BLOCK_RESPONSE -> takeBlock(from, (Message.BlockResponse) message);

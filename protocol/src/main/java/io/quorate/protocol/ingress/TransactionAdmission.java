@@ -53,15 +53,16 @@ final class TransactionAdmission {
                 meter.chargePeer();
                 return verdict.map(never -> new Content.NewTransactions(List.of()));
             }
-            // An admitted transaction stays admissible. Only in a lane does that also depend on the member's balance.
+            // A transaction that was admitted before is not checked again. The exception is a transaction in a member's
+            // reserved lane, whose admission also depends on the member's balance.
             boolean admissible = (before == State.ADMITTED && !signer.lane())
                     || check.checkAdmission(transaction).isEmpty();
             checked.put(transaction.id(), signer.member(), admissible ? State.ADMITTED : State.WITHHELD);
             if (admissible) {
                 admitted.add(accepted.verified());
             }
-            // A signer could otherwise save up withheld transactions, and release them through a relay when they are
-            // due.
+            // The signer also pays for the check that admits a transaction which was withheld before. It could
+            // otherwise save up such transactions, and release them through a relay when they are due.
             boolean released = before == State.WITHHELD && admissible;
             if (signerPays || released) {
                 meter.chargeSigner(signer);
@@ -72,7 +73,7 @@ final class TransactionAdmission {
         return new Verdict.Accepted<>(Verified.trusted(new Content.NewTransactions(admitted)));
     }
 
-    /** Forgets the transactions of a final block. From now on the state refuses them. */
+    /** Forgets the transactions of a final block, which the state now rejects as replays. */
     void finalized(Block block) {
         block.transactions().forEach(transaction -> checked.remove(transaction.id()));
     }

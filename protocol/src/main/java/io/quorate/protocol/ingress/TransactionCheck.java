@@ -27,8 +27,8 @@ public interface TransactionCheck {
     };
 
     /**
-     * Returns why the transaction is refused whatever its signature, such as its expiry or its sender's lack of a right.
-     * This check is cheap, so it comes before that of the signature.
+     * Checks what does not depend on the signature, such as the expiry and the sender's right. This is cheap, so it
+     * comes before the signature is checked.
      *
      * @param now this node's clock
      */
@@ -41,8 +41,8 @@ public interface TransactionCheck {
     Optional<Share> share(Transaction transaction);
 
     /**
-     * Decodes the operations, runs their modules' checks, and returns why the transaction must not be pooled or forwarded.
-     * This may take milliseconds, so it comes last, and never runs on the replica's thread.
+     * Decodes the operations and runs their modules' checks, to decide whether the transaction may be pooled and
+     * forwarded. This may take milliseconds, so it comes last, and never runs on the replica's thread.
      */
     Optional<Rejection> checkAdmission(Transaction transaction);
 }

@@ -11,7 +11,7 @@ public final class Verified<T> {
         this.value = value;
     }
 
-    /** Wraps a value without verifying it. Only for {@link Verifier}, and for a replica's own or stored values. */
+    /** Wraps a value without verifying it. Only ingress may do so, and a replica for its own or stored values. */
     public static <T> Verified<T> trusted(T value) {
         return new Verified<>(value);
     }

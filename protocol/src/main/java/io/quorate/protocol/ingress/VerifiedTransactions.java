@@ -4,13 +4,13 @@ import io.quorate.protocol.types.Transaction;
 
 /** A bounded cache of transactions with valid signatures, so that each signature is verified once. Thread-safe. */
 public interface VerifiedTransactions {
-    /** Whether a transaction with exactly these bytes is known to be valid. */
+    /** Returns whether a transaction with exactly these bytes is known to be valid. */
     boolean contains(Transaction transaction);
 
     /** Adds a transaction with a valid signature. */
     void add(Transaction transaction);
 
-    /** Caches nothing. */
+    /** A cache that keeps nothing. */
     VerifiedTransactions NONE = new VerifiedTransactions() {
         @Override
         public boolean contains(Transaction transaction) {

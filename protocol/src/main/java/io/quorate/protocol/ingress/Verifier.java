@@ -38,7 +38,7 @@ public final class Verifier {
     private final int maxAccusationBytes;
 
     /**
-     * A verifier for one chain.
+     * Creates a verifier for one chain.
      *
      * @param votes the signature scheme of consensus votes, and of transactions with long keys
      * @param transactions the signature scheme of all other transactions (Ed25519)
@@ -53,7 +53,7 @@ public final class Verifier {
         this.maxAccusationBytes = Limits.evidenceTransaction(votes);
     }
 
-    /** A verifier for the chain of a genesis, without a cache. */
+    /** Creates a verifier for the chain of a genesis, without a cache. */
     public static Verifier of(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {
         return new Verifier(genesis.chain(), votes, transactions, VerifiedTransactions.NONE);
     }
@@ -119,13 +119,16 @@ public final class Verifier {
                 : new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature of consensus key " + by.brief());
     }
 
-    /** Checks a certificate under the set of its epoch: length, membership and power first, then the signatures. */
+    /**
+     * Checks a certificate under the set of its epoch. The signers and their power are checked first, because that is
+     * cheaper than the signatures.
+     */
     public Verdict<Certificate> certificate(Certificate certificate, EpochSets sets) {
         Optional<ValidatorSet> known = sets.get(certificate.round().epoch());
         if (known.isEmpty()) {
             return new Verdict.Undecided<>(certificate.round().epoch());
         }
-        // consensus.md, Certificates
+        // consensus.md, Certificates: the signers must be a quorum, and each of them must have signed the subject.
         ValidatorSet set = known.get();
         Signers signers = certificate.signers();
         Optional<Rejection> problem = problem(signers, set);
@@ -146,7 +149,7 @@ public final class Verifier {
         return accepted(certificate);
     }
 
-    /** Checks that the signers are a quorum of a set; returns the problem, if not. */
+    /** Checks that the signers are a quorum of a set. */
     private static Optional<Rejection> problem(Signers signers, ValidatorSet set) {
         if (signers.setSize() != set.size()) {
             return Rejection.because(
@@ -164,7 +167,7 @@ public final class Verifier {
         return transaction(transaction, known);
     }
 
-    /** Number of a block's transactions that are not in the cache of valid ones. */
+    /** Returns the number of a block's transactions that are not in the cache of valid ones. */
     int uncached(Block block) {
         return (int) block.transactions().stream()
                 .filter(transaction -> !known.contains(transaction))
@@ -191,11 +194,12 @@ public final class Verifier {
      * signature.
      */
     public Verdict<CheckedBlock> block(Block block, EpochSets sets) {
-        // Anybody can make up a block, and its transactions must not push real ones out of the cache.
+        // The transactions are not added to the cache. Anybody can make up a block, and its transactions must not push
+        // real ones out.
         return block(block, sets.limits(block.header().epoch()), VerifiedTransactions.NONE);
     }
 
-    /** The same for a block of an unknown epoch, within the upper ends of the limits' ranges. */
+    /** Checks a block of an unknown epoch in the same way, under the largest limits that any chain may have. */
     public Verdict<CheckedBlock> block(Block block) {
         return block(block, Parameters.MAX_LIMITS, VerifiedTransactions.NONE);
     }
@@ -216,7 +220,7 @@ public final class Verifier {
 
     /** Checks a proposal: its leader's vote, then its block. */
     public Verdict<CheckedProposal> proposal(Proposal proposal, EpochSets sets) {
-        // The epoch is that of the vote: by naming a later one, a header must not get higher limits.
+        // The limits are those of the vote's epoch, so that a header cannot get higher limits by naming another epoch.
         BlockLimits limits = sets.limits(proposal.round().epoch());
         return vote(proposal.vote(), sets)
                 .then(vote -> block(proposal.block(), limits, known))
@@ -237,7 +241,7 @@ public final class Verifier {
         return foreign ? Optional.of(new Flaw.ForeignTransaction()) : Optional.empty();
     }
 
-    /** Maximum length of a transaction with evidence, in bytes. */
+    /** Returns the maximum length of a transaction with evidence, in bytes. */
     public int maxAccusationBytes() {
         return maxAccusationBytes;
     }

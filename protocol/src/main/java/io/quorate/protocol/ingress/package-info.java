@@ -1,6 +1,7 @@
 /**
- * The one way in: turns a peer's message into a verified input of the replica. See network.md, Defence. The node and the
- * simulator both use it.
+ * Turns a peer's message into a verified input of the replica. Every message passes through here, in the node and in
+ * the simulator. Signature checks are the main cost that a peer can cause, so much of this package decides which of them
+ * can be avoided. See network.md, Defence.
  *
  * <pre>
  *   ResponseFilter    drops blocks and snapshot data that were not requested
@@ -12,8 +13,8 @@
  *   MessageFootprint  estimates the memory that a waiting message takes
  * </pre>
  *
- * <p>Classes here may be called from many threads where they say so. They do no I/O and have no clock. May
- * depend on {@code types}, {@code codec}, {@code port} and {@code crypto}.
+ * <p>Classes here may be called from many threads where they say so. They do no I/O and have no clock. This
+ * package may depend on {@code types}, {@code codec}, {@code port} and {@code crypto}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.protocol.ingress;

@@ -53,19 +53,29 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Performs the actions of consensus through the ports. Messages wait in the outbox until the step's sync. */
+/**
+ * Performs the actions of consensus through the ports. It appends to the journal at once, but puts messages into the
+ * {@link Outbox}, where they wait until the step has synced the journal.
+ */
 final class ConsensusEffects implements Effects {
-    /** Maximum number of certificates that wait to be stored with the next commit. Then they are stored without one. */
+    /**
+     * Certificates are normally written to the block store together with the next final block. If this many wait, they
+     * are written without one.
+     */
     private static final int MAX_UNARCHIVED = 4_096;
 
-    /** Above this number of blocks, compaction moves the empty ones to the store. Only the others have a limit in memory. */
+    /**
+     * If the journal holds more blocks than this, compaction moves the empty ones to the block store. Empty blocks do
+     * not count towards the block memory, so nothing else limits their number.
+     */
     private static final int MAX_JOURNALED_BLOCKS = 1_024;
 
-    /** Size of written blocks after which the journal is compacted even if nothing became final. */
+    /** After this many bytes of blocks, a full journal is compacted even if the floor has not risen. */
     private static final long COMPACTION_THRESHOLD_BYTES = 128L << 20;
 
     /**
-     * Maximum length of the signatures of a certificate that travels with a proposal. Most peers have formed it themselves, and the others get it by relay. See consensus.md, Propose.
+     * A proposal carries its entry certificate only if the signatures are no longer than this. Most peers have formed
+     * that certificate themselves, and the others get it by relay. See consensus.md, Propose.
      */
     private static final int MAX_ENTRY_BYTES = 48 * 1024;
 
@@ -73,7 +83,10 @@ final class ConsensusEffects implements Effects {
     private final Genesis genesis;
     private final Observer observer;
     private final SigningJournal journal;
-    /** Kept even without a key, so that a validator that runs without its key for a while does not forget its votes. */
+    /**
+     * The safety rules are kept even without a key, so that a validator that runs without its key for a while does not
+     * forget its votes.
+     */
     private final SafetyRules safetyRules = new SafetyRules();
 
     private final List<Certificate> unarchived = new ArrayList<>();
@@ -91,7 +104,7 @@ final class ConsensusEffects implements Effects {
     private Optional<Certificate> newest;
     private Optional<Round> compactedAt = Optional.empty();
     private Optional<Epoch> silencedIn = Optional.empty();
-    /** Size of the blocks written since the journal was last compacted. */
+    /** The size of the blocks written since the journal was last compacted. */
     private long storedBytes;
 
     private boolean restoring = true;
@@ -134,7 +147,9 @@ final class ConsensusEffects implements Effects {
 
     // ---- start and end
 
-    /** Restores a certificate from the journal; it was not stored with a commit yet. */
+    /**
+     * Restores a certificate from the journal. The block store may lack it, so it is written with the next final block.
+     */
     void restore(Certificate certificate) {
         keep(certificate);
     }
@@ -147,9 +162,13 @@ final class ConsensusEffects implements Effects {
         safetyRules.raiseFloor(round);
     }
 
-    /** Records a verified vote of the own key that this process did not cast as signed. False if it is known. */
+    /**
+     * Journals a verified vote of this replica's key that this process did not cast, so that it never contradicts that
+     * vote. Returns false if the vote is known or no longer matters.
+     */
     boolean adopt(Vote vote) {
-        // consensus.md, Before the first vote of a process
+        // consensus.md, Before the first vote of a process: from now on the vote counts as if the journal had never
+        // lost it.
         boolean isNew = safetyRules.adopt(vote);
         if (isNew) {
             signer.cancel(vote.subject()::contradicts);
@@ -159,7 +178,7 @@ final class ConsensusEffects implements Effects {
         return isNew;
     }
 
-    /** Whether there is no record that anything was ever signed. */
+    /** Returns whether there is no record that anything was ever signed. */
     boolean hasSignedNothing() {
         return safetyRules.isEmpty();
     }
@@ -168,7 +187,7 @@ final class ConsensusEffects implements Effects {
         safetyRules.forget(round);
     }
 
-    /** Records that another node signs with the own key. */
+    /** Journals that another node signs with this replica's key, so that a restart does not end the silence. */
     void recordSilence(Epoch epoch) {
         silencedIn = Optional.of(epoch);
         journal.append(new Entry.Silenced(epoch));
@@ -182,7 +201,8 @@ final class ConsensusEffects implements Effects {
     /** Makes the step durable with one sync. If the journal is full, it is compacted to its live entries. */
     void sync(ConsensusState now) {
         journal.sync();
-        // While the floor stays, compacting removes only evicted blocks, but no votes or certificates.
+        // Compaction rewrites the whole journal, so it must gain something. Until the floor rises, it removes only
+        // evicted blocks, and no votes or certificates.
         if (journal.isFull()
                 && (storedBytes > COMPACTION_THRESHOLD_BYTES || !compactedAt.equals(Optional.of(now.closed())))) {
             compactedAt = Optional.of(now.closed());
@@ -191,8 +211,9 @@ final class ConsensusEffects implements Effects {
     }
 
     private void compactJournal(ConsensusState now) {
-        // consensus.md, Persist before send: a certificate or block leaves the journal only below a durable
-        // finalization, or once it is durable in the store
+        // consensus.md, Persist before send: a certificate or block may leave the journal only if it is below a durable
+        // finalization, or is itself durable in the block store. The store is therefore synced before the journal is
+        // replaced.
         List<Block> blocks = now.journaled();
         Map<Boolean, List<Block>> leaves = blocks.stream()
                 .collect(Collectors.partitioningBy(block -> blocks.size() > MAX_JOURNALED_BLOCKS
@@ -207,14 +228,14 @@ final class ConsensusEffects implements Effects {
         storedBytes = 0;
     }
 
-    /** The journal entries that a replica needs to continue from here. */
+    /** Returns the journal entries that a replica needs to continue from here. */
     List<Entry> live(ConsensusState now) {
         return live(now, now.journaled());
     }
 
     private List<Entry> live(ConsensusState now, List<Block> blocks) {
         List<Entry> live = new ArrayList<>();
-        // The floor may be above finality: importing a signing history sets it above all rounds in that history.
+        // The floor may be above finality, because importing a signing history raises it to that history's floor.
         live.add(new Entry.Floor(safetyRules.floor()));
         silencedIn
                 .filter(epoch -> !now.round().epoch().isAfter(epoch))
@@ -279,7 +300,10 @@ final class ConsensusEffects implements Effects {
         return rejection.isEmpty();
     }
 
-    /** Whether a vote that waits for its signature should not be requested again. */
+    /**
+     * Returns whether a vote that waits for a remote signer should be given up, because its round is closed or the vote
+     * has become unsafe.
+     */
     boolean isExpired(Subject subject) {
         return !subject.round().isAfter(state.get().closed())
                 || safetyRules.check(subject).isPresent();
@@ -313,7 +337,9 @@ final class ConsensusEffects implements Effects {
     @Override
     public void storeCertificate(Certificate certificate) {
         journal.append(new Entry.Held(certificate));
-        // consensus.md, Persist before send: a finalization waits for the next sync
+        // consensus.md, Persist before send: this replica's next vote may depend on a notarization or nullification, so
+        // these need a sync. A finalization can wait for the next one, because a quorum's finalize votes are on disk
+        // and losing it changes no decision.
         if (certificate.kind() != VoteKind.FINALIZE) {
             outbox.requireSync();
         }
@@ -376,8 +402,8 @@ final class ConsensusEffects implements Effects {
     public void commit(
             Block block, Execution execution, Optional<Certificate> finalization, Optional<EpochStart> next) {
         if (finalization.isEmpty()) {
-            // The block is final through a descendant. If the process crashes before that is committed, the certificate
-            // must be in the journal.
+            // The block is final only through a descendant, so the store gets no proof with it. The journal must hold
+            // that finalization in case the process crashes before the descendant is committed.
             journal.sync();
         }
         replicaPorts
@@ -397,23 +423,27 @@ final class ConsensusEffects implements Effects {
                 .map(Certificate::round)
                 .orElseGet(() -> new Round(block.header().epoch(), View.ZERO));
         if (restoring) {
-            // The first step has no limit, and the results of its blocks may not fit in memory: they are read again.
+            // The first step has no limit on its work, so the results of its blocks may not fit into memory together.
+            // They are read from the store again when the observer is told.
             BlockStore store = replicaPorts.store();
             Height height = block.height();
             outbox.afterSync(() -> observer.finalized(
                     round, block, store.results(height).orElseThrow(), store.events(height), finalization));
             return;
         }
-        // The message to the observer must not keep the changed state until the end of the step.
+        // The action below must not capture the execution, whose state changes would then stay in memory until the step
+        // ends.
         List<TransactionResult> results = execution.results();
         List<Event> events = execution.events();
         outbox.afterStep(() -> observer.finalized(round, block, results, events, finalization));
     }
 
     private void begin(EpochStart start) {
-        // The node may now retire the key with which it would have to finalize that block again.
+        // The finalization that ends an epoch is synced at once. The node may now retire its old key, and could then
+        // not finalize that block again after a crash.
         outbox.requireSync();
-        // consensus.md, Parameters and upgrades: the state after an epoch's last block names the rules of the next
+        // consensus.md, Parameters and upgrades: the state after the last block of an epoch names the rules of the next
+        // epoch.
         rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), genesis);
         sets = sets.with(start.epoch(), start.set(), rules.parameters().limits());
         current = start.set();
@@ -421,7 +451,7 @@ final class ConsensusEffects implements Effects {
         fetcher.setDelta(rules.parameters().delta());
     }
 
-    /** Called when all entries of the journal are restored. */
+    /** Records that all entries of the journal have been restored. */
     void restored() {
         restoring = false;
     }
@@ -468,7 +498,7 @@ final class ConsensusEffects implements Effects {
     @Override
     public void reportEvidence(Evidence evidence) {
         if (evidence instanceof Evidence.ConflictingVotes votes) {
-            // network.md, Gossip: a vote that contradicts one held goes to all
+            // network.md, Gossip: both votes go to all peers, because each peer has probably seen only one of them.
             outbox.broadcast(new Message.VoteMessage(votes.first()));
             outbox.broadcast(new Message.VoteMessage(votes.second()));
         }

@@ -18,26 +18,36 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The key that this replica signs with in the current epoch, if it is a validator, and the requests that wait for its
- * signature. A local key answers at once, a signer in a later step. See consensus.md, Signers.
+ * Holds the key with which this replica signs in the current epoch, if it is a validator, and the requests that wait
+ * for a signature. A local key signs at once. A remote signer answers in a later step, and may answer late, twice or
+ * never. See consensus.md, Signers.
  *
- * <p>Bounded: the caller expires votes below the window of views, and one history message waits for each validator.
+ * <p>The number of waiting requests is bounded: votes expire below the window of views, and only one history message
+ * waits for each validator.
  */
 final class EpochSigner {
-    /** A request is repeated each second: it may have been lost, or refused for a reason that ends. */
+    /** A request is repeated each second, because it may have been lost, or refused for a reason that ends. */
     private static final int RETRY_TICKS = 4;
 
-    /** A history answer is given up after this many retries, since it keeps out newer ones for its validator. */
+    /**
+     * The answer to a history request is given up after this many retries, because it keeps out newer answers to the
+     * same validator.
+     */
     private static final int MAX_ANSWER_RETRIES = 10;
 
-    /** Maximum number of peers that wait for one history message. Further ones get the next. */
+    /**
+     * The maximum number of callers that wait for one signature. Further peers get the next history request instead.
+     */
     private static final int MAX_USES = 128;
 
     private final ChainId chain;
     private final VotingKeys keys;
     private final Outbox outbox;
 
-    /** In the order of the requests, since a signer refuses a notarize after a nullify. */
+    /**
+     * The waiting requests, in the order in which they were made. They must be repeated in that order, because a signer
+     * refuses a notarize vote after a nullify vote.
+     */
     private final Map<SigningRequest, Pending> pending = new LinkedHashMap<>();
 
     private Optional<PublicKey> key = Optional.empty();
@@ -55,7 +65,9 @@ final class EpochSigner {
         this.outbox = outbox;
     }
 
-    /** Chooses the key for an epoch with this set. Answers for the epoch before are ignored from now on. */
+    /**
+     * Chooses the key for an epoch with this validator set. Signatures for the previous epoch are ignored from now on.
+     */
     Optional<PublicKey> chooseKey(ValidatorSet set) {
         pending.clear();
         key = keys.in(set);
@@ -67,7 +79,7 @@ final class EpochSigner {
         return key;
     }
 
-    /** Whether the key is at a signer. */
+    /** Returns whether a remote signer holds the key. */
     boolean isRemote() {
         return key.isPresent() && local.isEmpty();
     }
@@ -83,7 +95,8 @@ final class EpochSigner {
             Optional<PublicKey> asker = asker(request);
             if (asker.isPresent()
                     && pending.keySet().stream().map(EpochSigner::asker).anyMatch(asker::equals)) {
-                // It asks again. Until then it must not keep the signer from votes.
+                // A history message for this validator waits already. The new one is dropped, so that such messages
+                // cannot keep the signer from signing votes. The validator will ask again.
                 return;
             }
             waiting = new Pending();
@@ -95,7 +108,7 @@ final class EpochSigner {
         }
     }
 
-    /** The validator whose history a request is about. */
+    /** Returns the validator whose history a request is about. */
     private static Optional<PublicKey> asker(SigningRequest request) {
         if (request instanceof SigningRequest.OfAnswer answer) {
             return Optional.of(answer.answer().query().validator());
@@ -104,11 +117,12 @@ final class EpochSigner {
     }
 
     private void send(SigningRequest request) {
-        // consensus.md, Signers: the signer may hand the vote to a later process, so what it rests on is durable first
+        // consensus.md, Signers: the signer may hand this vote to a later process of this node, so the block and the
+        // certificates that justify it must be durable before the request leaves.
         outbox.afterSync(() -> keys.request(request));
     }
 
-    /** Called for a signer's answer. One that nothing waits for is ignored. */
+    /** Hands a remote signer's signature to those who wait for it. A signature that nobody waits for is ignored. */
     void onSigned(SigningRequest request, Signature signature) {
         Pending waiting = pending.remove(request);
         if (waiting != null) {
@@ -121,12 +135,12 @@ final class EpochSigner {
         pending.keySet().removeIf(request -> isVote(request, votes));
     }
 
-    /** Repeats all requests, for a new connection. */
+    /** Repeats all requests, because the signer has connected anew. */
     void repeat() {
         pending.keySet().forEach(this::send);
     }
 
-    /** Repeats the requests that are due, and gives up those of them that are expired votes. */
+    /** Repeats the requests that are due, except votes that have expired, which it gives up. */
     void onTick(Predicate<Subject> expired) {
         pending.entrySet().removeIf(entry -> entry.getValue().ticks >= RETRY_TICKS && isVote(entry.getKey(), expired));
         pending.entrySet()

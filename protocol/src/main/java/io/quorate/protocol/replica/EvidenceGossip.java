@@ -23,15 +23,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Manages evidence: persists it in the journal, sends it to peers, and submits it until it is on chain. */
+/**
+ * Takes evidence from its discovery to the chain. It writes the evidence to the journal, sends it to peers, and submits
+ * it in a transaction until the offence is punished.
+ */
 final class EvidenceGossip {
-    /** Lifetime of a submitted transaction; shorter than the time after which the pool submits the evidence again. */
+    /**
+     * The lifetime of a transaction with evidence. It ends before the evidence is submitted again, so that copies do
+     * not pile up.
+     */
     private static final Duration LIFETIME = Duration.ofMinutes(1);
 
-    /** Every 5 s, one piece of evidence is sent again to peers that may lack it, in case that a message was lost. */
+    /** Every 5 s, one piece of evidence is sent again to the peers that may lack it, in case a message was lost. */
     private static final int RESEND_TICKS = 20;
 
-    /** Maximum length of {@link #settled}; the oldest is dropped. */
+    /** The maximum size of {@link #settled}. Beyond it the oldest offence is dropped. */
     private static final int MAX_SETTLED = 1_024;
 
     private final ChainId chain;
@@ -43,7 +49,8 @@ final class EvidenceGossip {
     private final TransactionPool transactions;
     private final EvidencePool pool = new EvidencePool();
     /**
-     * Offences for which evidence is useless in this epoch. Cached, since looking them up in the state is expensive.
+     * The offences that can no longer be punished in this epoch. They are cached, because looking them up in the state
+     * is expensive.
      */
     private final Set<Offence> settled = new LinkedHashSet<>();
 
@@ -73,14 +80,14 @@ final class EvidenceGossip {
         pool.add(evidence);
     }
 
-    /** Adds verified evidence that was found here or received from a peer; returns whether it is new and useful. */
+    /** Adds verified evidence that was found here or received from a peer. Returns whether it is new and useful. */
     boolean add(Evidence evidence, Optional<PeerId> from, ConsensusState state) {
         if (knows(evidence)) {
             from.ifPresent(peer -> onRepeated(peer, evidence));
             outbox.afterSync(() -> replicaPorts.observer().known(evidence));
             return false;
         }
-        // validators.md: evidence of future rounds is never pooled
+        // validators.md: evidence of a future round is never pooled. A Byzantine validator could sign any amount of it.
         if (evidence.round().isAfter(state.round()) || isUseless(evidence, state) || !pool.add(evidence)) {
             return false;
         }
@@ -94,12 +101,12 @@ final class EvidenceGossip {
         return true;
     }
 
-    /** Whether all offences that this evidence claims to prove are known. The evidence need not be verified. */
+    /** Returns whether all offences that this evidence claims to prove are known. The evidence need not be verified. */
     boolean knows(Evidence evidence) {
         return Offence.of(evidence).stream().allMatch(offence -> pool.contains(offence) || offence.isIn(settled));
     }
 
-    /** Called when a peer sent evidence of a known offence. */
+    /** Records that a peer holds evidence of this offence, so that it is not sent there. */
     void onRepeated(PeerId from, Evidence evidence) {
         if (peers.has(from)) {
             pool.recordHolder(evidence, from);
@@ -136,15 +143,19 @@ final class EvidenceGossip {
         pool.all().forEach(evidence -> forwarder.add(peer, evidence));
     }
 
-    /** Called when a peer disconnects. */
+    /** Forgets which evidence a peer holds, because it may lose that evidence before it connects again. */
     void onDisconnected(PeerId peer) {
         pool.forget(peer);
     }
 
-    /** Called each tick: drops evidence that is on chain, repeats one piece now and then, and submits what is due. */
+    /**
+     * Drops evidence that is on chain, repeats one piece now and then, and submits what is due. Returns whether a
+     * transaction was added.
+     */
     boolean onTick(ConsensusState state, BlockTime now) {
         if (!state.round().epoch().equals(settledIn)) {
-            // Evidence was useless if the validator had no stake left; that may have changed.
+            // Evidence against a validator without stake is useless, but the validator may have stake again in the new
+            // epoch.
             settledIn = state.round().epoch();
             settled.clear();
         }
@@ -161,7 +172,8 @@ final class EvidenceGossip {
         }
         List<Evidence> due = pool.due(state.self(), state.epoch().set().size());
         BlockTime time = BlockTime.max(state.head().header().time(), now);
-        // consensus.md, Evidence: a node without a registered key only gossips evidence
+        // consensus.md, Evidence: a node whose key is not registered cannot send transactions, so it only gossips the
+        // evidence.
         List<Transaction> own = due.stream()
                 .map(evidence -> transaction(replicaPorts.account().get(), evidence, time))
                 .filter(transaction -> !transactions.isSenderRefused(transaction))
@@ -183,7 +195,7 @@ final class EvidenceGossip {
         return draft.signed(account.sign(draft.signingBytes()));
     }
 
-    /** The pooled evidence, oldest first. */
+    /** Returns the pooled evidence, oldest first. */
     List<Evidence> pooled() {
         return pool.all();
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
 public final class GenesisBlock {
     private GenesisBlock() {}
 
-    /** The genesis block with its state, and the start of epoch 1. */
+    /** Returns the genesis block with its state, and the start of epoch 1. */
     public static Commit of(Genesis genesis, Application application) {
         Execution execution = application.genesis(genesis);
         ValidatorSet set = genesis.validators();

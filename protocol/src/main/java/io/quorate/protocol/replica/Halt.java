@@ -11,18 +11,22 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Decides when a replica with a halt height may be stopped. It first waits until a quorum has reported this height as
- * final, and then a moment longer, so that its own status reaches the others. Consensus notarizes nothing above that
+ * Decides when a replica with a halt height may be stopped. If it stopped as soon as that height is final here, the
+ * others might lack its votes or blocks and never reach the height. So it waits until a quorum has reported the height
+ * as final, and then a moment longer, so that its own status reaches the others. Consensus notarizes nothing above that
  * height.
  */
 final class Halt {
-    /** Number of ticks to wait after a quorum has reported the height. Every second one sends this replica's status. */
+    /**
+     * The number of ticks to wait after a quorum has reported the height. This replica sends its status in every second
+     * tick.
+     */
     private static final int LINGER_TICKS = 8;
 
     private final Optional<Height> height;
     /**
-     * Validators that reported the height as final. They still count after they have disconnected, since they may have
-     * stopped.
+     * The validators that have reported the height as final. They still count after they have disconnected, because
+     * they may have halted.
      */
     private final TreeSet<PublicKey> reported = new TreeSet<>();
 
@@ -36,7 +40,7 @@ final class Halt {
         return height;
     }
 
-    /** Called for a validator's status. */
+    /** Records whether a validator's status shows the halt height as final. */
     void onStatus(PublicKey validator, Status status) {
         if (height.filter(halt -> !status.finalizedHeight().isBefore(halt)).isPresent()
                 && reported.size() < ValidatorSet.LIMIT) {
@@ -44,7 +48,7 @@ final class Halt {
         }
     }
 
-    /** Called each tick, after this replica's status was sent; true once, when the replica may be stopped. */
+    /** Counts a tick, after this replica's status was sent. Returns true once, when the replica may be stopped. */
     boolean onTick(ConsensusState state) {
         if (!isAt(state.head().height()) || !hasQuorum(state)) {
             return false;

@@ -31,15 +31,22 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Finds the votes of this replica's key that this process did not cast. It asks the other validators for them after
- * each start, and answers the same request of others. If another node signs with the key, it stops this replica's
- * voting. See consensus.md, Before the first vote of a process.
+ * Finds the votes of this replica's key that this process did not cast, and carries out the decisions of {@link
+ * StartupGuard}.
+ *
+ * <p>After each start it sends a <i>history request</i>, which asks the other validators for such votes, and it answers
+ * the same request of others. Each vote that it finds is journaled, so that this replica never contradicts it. If a
+ * vote or an answer proves that another node signs with the key, it stops this replica's voting. See consensus.md,
+ * Before the first vote of a process.
  */
 final class KeyGuard {
-    /** Maximum length of {@link #unexplainedVotes}; the oldest is dropped. */
+    /** The maximum size of {@link #unexplainedVotes}. Beyond it the oldest vote is dropped. */
     private static final int MAX_UNEXPLAINED = 64;
 
-    /** Number of votes after which a history answer ends with the current view. One view has at most 12. */
+    /**
+     * A history answer ends with the view in which it reaches this many votes. A view adds at most 12, so the answer
+     * stays within its limit.
+     */
     private static final int MAX_RESPONSE_VOTES = HistoryAnswer.MAX_VOTES - 16;
 
     private final ReplicaPorts replicaPorts;
@@ -56,7 +63,10 @@ final class KeyGuard {
      */
     private final Deque<Subject> unexplainedVotes = new ArrayDeque<>();
 
-    /** The stored votes of the signer's keys, until this replica is near their rounds. Replaced with each session. */
+    /**
+     * The votes that a remote signer has stored for each of its keys. They wait here until this replica is near their
+     * rounds, and are replaced whenever the signer connects.
+     */
     private final Map<PublicKey, List<Vote>> storedVotes = new TreeMap<>();
 
     KeyGuard(
@@ -83,7 +93,9 @@ final class KeyGuard {
         startup.silence(epoch, SigningChange.Reason.SILENCE_RESTORED);
     }
 
-    /** Called at the start; {@code hasSigningHistory} says whether the journal held any votes. */
+    /**
+     * Keeps consensus from voting until the startup guard allows it. The flag says whether the journal held any votes.
+     */
     void start(BlockTime now, boolean hasSigningHistory) {
         startup.start(now, consensus.state(), hasSigningHistory);
         if (!startup.isSigning()) {
@@ -91,7 +103,9 @@ final class KeyGuard {
         }
     }
 
-    /** Lets consensus vote as soon as enough validators have answered. */
+    /**
+     * Lets the startup guard advance, reports a change of its state, and lets consensus vote once all waits are over.
+     */
     void trySigning(BlockTime now) {
         boolean begins = startup.advance(consensus.state(), now);
         if (consensus.state().self().isPresent()) {
@@ -104,7 +118,10 @@ final class KeyGuard {
         }
     }
 
-    /** Called each tick; {@code behind} says whether this replica catches up. */
+    /**
+     * Repeats the requests that are due, and checks whether a wait has ended. The flag says whether this replica is
+     * catching up.
+     */
     void onTick(BlockTime now, boolean behind) {
         histories.onTick(set());
         adoptStoredVotes();
@@ -116,14 +133,17 @@ final class KeyGuard {
         trySigning(now);
     }
 
-    /** Called when a validator connects. Even if this replica signs already, only it may know an earlier vote. */
+    /**
+     * Asks a validator that has just connected. This is done even if this replica signs already, because that validator
+     * may be the only one that holds an earlier vote.
+     */
     void onConnected(PeerId peer, PublicKey validator) {
         if (!startup.answers().hasAnswered(validator)) {
             request(request -> outbox.send(peer, request));
         }
     }
 
-    /** Has the request for the other validators signed, if this replica is a validator. */
+    /** Signs the current history request and hands it to {@code send}, if this replica is a validator. */
     private void request(Consumer<Message> send) {
         epochSigner
                 .key()
@@ -133,7 +153,10 @@ final class KeyGuard {
                         signature -> send.accept(new Message.HistoryRequest(query, signature))));
     }
 
-    /** Called when the signer begins to serve this node. An earlier process or another node may have used it. */
+    /**
+     * Takes over the stored votes of a remote signer that has connected. An earlier process or another node may have
+     * requested them.
+     */
     void onSignerOpened(List<SignerReply.HeldKey> keys) {
         consensus.onKeys();
         storedVotes.clear();
@@ -144,7 +167,8 @@ final class KeyGuard {
     }
 
     private void adoptStoredVotes() {
-        // consensus.md, Signers
+        // consensus.md, Signers: the signer may have signed a vote that never reached this node. Its votes are adopted
+        // only near the current round, because consensus ignores those outside its window.
         List<Vote> stored = epochSigner.key().map(storedVotes::get).orElseGet(ArrayList::new);
         List<Vote> near = stored.stream()
                 .filter(vote -> consensus.isNear(vote.subject().round()))
@@ -159,7 +183,10 @@ final class KeyGuard {
         }
     }
 
-    /** Checks whether a vote is of this replica's own key, but was cast by an earlier process or another node. */
+    /**
+     * Adopts a vote if it is of this replica's key and the journal lacks it. An earlier process or another node must
+     * have cast it.
+     */
     void onVote(Vote vote) {
         if (isOwn(vote) && effects.adopt(vote)) {
             consensus.adopt(vote);
@@ -180,7 +207,8 @@ final class KeyGuard {
     }
 
     /**
-     * Checks the blocks of unexplained votes. If a block is newer than this process, another node signs with this key.
+     * Looks up the blocks of unexplained votes. No earlier process can have voted for a block that is newer than this
+     * one, so such a vote proves that another node signs with the key.
      */
     private void checkUnexplained() {
         for (Subject subject : List.copyOf(unexplainedVotes)) {
@@ -198,7 +226,8 @@ final class KeyGuard {
     }
 
     private void silence(Epoch epoch, String proof) {
-        // consensus.md, Signers: nodes that share a signer take turns with its key
+        // consensus.md, Signers: nodes that share a remote signer take turns with its key, and the signer keeps them
+        // from contradicting each other. They do not silence each other.
         if (startup.state() != SigningState.SILENCED && !epochSigner.isRemote()) {
             startup.silence(epoch, SigningChange.Reason.DOPPELGANGER_FOUND);
             effects.recordSilence(epoch);
@@ -207,7 +236,10 @@ final class KeyGuard {
         }
     }
 
-    /** Called when a validator has started and asks which of its votes this replica holds. */
+    /**
+     * Answers a validator that has started and asks which of its votes this replica holds. A request with this
+     * replica's own key comes from a doppelganger, and the answer silences that node.
+     */
     void onRequest(PeerId from, Message.HistoryRequest request) {
         HistoryQuery query = request.query();
         Optional<PublicKey> key = epochSigner.key();
@@ -215,7 +247,8 @@ final class KeyGuard {
         if (byOwnKey && !startup.mustSilence(query)) {
             return;
         }
-        // Not counted against the quota of the peer that forwards it: each validator may send two requests a tick.
+        // The request does not count against the quota of the peer that forwards it. HistoryRelay limits each validator
+        // to two requests a tick instead.
         if (!histories.onRequest(from, request, set(), consensus.state().round())) {
             return;
         }
@@ -231,7 +264,7 @@ final class KeyGuard {
         });
     }
 
-    /** Called for the answer to a request, of this validator or of another one, to which it is forwarded. */
+    /** Uses the answer to this validator's own request, or forwards the answer to another validator's. */
     void onResponse(PeerId from, Message.HistoryResponse response, BlockTime now) {
         HistoryAnswer answer = response.answer();
         Optional<PublicKey> own = epochSigner.key();
@@ -239,7 +272,8 @@ final class KeyGuard {
             histories.onResponse(from, response, set());
         } else if (startup.answers().hasAsked(answer.query())) {
             if (own.equals(Optional.of(answer.responder()))) {
-                // This replica may be behind, so use the later epoch of the two.
+                // Another node has answered with this replica's key. This replica may be behind, so it stays silent for
+                // the later of the two nodes' epochs.
                 Epoch here = consensus.state().round().epoch();
                 Epoch there = answer.finalized().epoch();
                 silence(there.isAfter(here) ? there : here, "it answered this node's history request");
@@ -258,12 +292,12 @@ final class KeyGuard {
         }
     }
 
-    /** Whether this replica may sign. */
+    /** Returns whether this replica signs, and if not, why. */
     SigningState state() {
         return consensus.state().self().isEmpty() ? SigningState.NO_VALIDATOR : startup.state();
     }
 
-    /** Whether this process has finished asking and listening. */
+    /** Returns whether all waits of the startup guard are over. */
     boolean isSigning() {
         return startup.isSigning();
     }

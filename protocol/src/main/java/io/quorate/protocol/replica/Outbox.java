@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Buffers the messages of a step until its changes are durable, so that nothing is sent before it is persisted. It also
- * knows whether the step needs a sync at all. See consensus.md, Persist before send.
+ * Holds back the messages of a step until the journal is durable. A vote that left earlier could be forgotten in a
+ * crash, and the validator might then sign a conflicting one. The outbox also knows whether the step needs a sync at
+ * all, which spares most steps the disk. See consensus.md, Persist before send.
  */
 final class Outbox implements Network {
     private final Network network;
@@ -25,12 +26,16 @@ final class Outbox implements Network {
 
     @Override
     public void send(PeerId peer, Message message) {
-        // Any other message may show or rest on a finalization that is not durable yet.
+        // A finalization is journaled without a sync. Every message but transactions may reveal it or depend on it, and
+        // so needs one.
         needsSync |= !(message instanceof Message.TransactionsMessage);
         held.add(() -> network.send(peer, message));
     }
 
-    /** Sends another validator's vote or proposal, which rests on nothing that this replica holds. */
+    /**
+     * Forwards another validator's vote or proposal. It needs no sync, because it does not depend on anything that this
+     * replica holds.
+     */
     void forward(PeerId peer, Message message) {
         held.add(() -> network.send(peer, message));
     }
@@ -61,12 +66,15 @@ final class Outbox implements Network {
         needsSync = true;
     }
 
-    /** Whether the journal must be synced before {@link #release}. */
+    /** Returns whether the journal must be synced before {@link #release}. */
     boolean needsSync() {
         return needsSync;
     }
 
-    /** Sends all messages and runs all actions, in order. */
+    /**
+     * Sends all messages and runs all actions, in order. The caller has synced the journal if {@link #needsSync} asked
+     * for it.
+     */
     void release() {
         CoreInvariant.NOTHING_IS_SENT_UNSYNCED.require(
                 needsSync ? journal.isSynced() : journal.isSyncedExceptFinalizations(), "at the end of a step");

@@ -50,10 +50,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One replica: combines consensus, gossip and mempool into one deterministic state machine.
+ * One replica of the chain: consensus, gossip and the mempool, combined into one deterministic state machine.
  *
- * <p>One thread owns it. At the end of a step, its changes are persisted with at most one sync, and only then its messages are
- * sent. An exception in a step is fatal: the replica must not be used any more.
+ * <p>It runs in <i>steps</i>. A step takes a batch of inputs, lets the parts handle them, syncs the journal at most
+ * once, and only then sends the messages that the inputs have caused. One sync thus covers many votes.
+ *
+ * <p>One thread owns the replica. An exception in a step is fatal, and the replica must not be used afterwards.
  */
 public final class Replica implements Ingress.Knowledge {
     /** The interval of all periodic work. The parts of a replica have no clock, and count ticks instead. */
@@ -63,12 +65,15 @@ public final class Replica implements Ingress.Knowledge {
     private static final int STANDSTILL_TICKS = 10 * TICKS_PER_SECOND;
 
     /**
-     * Maximum distance from the head of a block that an untrusted peer serves. Blocks above a gap wait in memory and
-     * journal.
+     * A peer that is no validator may supply a block only this far above the head. A block above a gap waits in memory
+     * and in the journal until the gap is filled.
      */
     static final int MAX_UNTRUSTED_BLOCKS_AHEAD = 4_096;
 
-    /** Number of certificates that are read from the store at a time. A round has at most three. */
+    /**
+     * The number of certificates that are read from the store at a time. A page must be larger than one round, which
+     * has at most three.
+     */
     private static final int ARCHIVE_PAGE = 64;
 
     private final ReplicaPorts replicaPorts;
@@ -93,7 +98,7 @@ public final class Replica implements Ingress.Knowledge {
     private final RequestServer requests;
     private final List<PeerId> newPeers = new ArrayList<>();
     private BlockTime now = BlockTime.EPOCH;
-    /** Whether the last tick sent a status. Only every second one does, so that an idle network costs little. */
+    /** Whether the last tick sent a status. Only every second tick does, so that an idle network costs little. */
     private boolean statusSent;
 
     /**
@@ -166,8 +171,8 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * The finalization of the head, or else of its nearest ancestor that has one, back to the previous epoch's last
-     * block. The head has none if it became final through a descendant that was lost in a power failure.
+     * Returns the finalization of the head, or else of its nearest ancestor that has one, back to the previous epoch's
+     * last block. The head has none if it became final through a descendant that was lost in a power failure.
      */
     private static Optional<Certificate> finalization(BlockStore store, BlockStore.Head head) {
         for (long height = head.block().height().number();
@@ -192,7 +197,8 @@ public final class Replica implements Ingress.Knowledge {
         journal.recover(this::restore);
         effects.restored();
         boolean hasSigningHistory = !effects.hasSignedNothing();
-        // Nothing at or below finality is signed.
+        // Every round up to the last finalization is decided, so nothing is signed there again, even if the journal is
+        // older than the store.
         effects.raiseFloor(state().finalized());
         keyGuard.start(time, hasSigningHistory);
         consensus.start();
@@ -246,9 +252,13 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    /** Restores what the store keeps for the journal: the certificates from finality to the floor, and empty blocks. */
+    /**
+     * Restores what compaction has moved from the journal to the block store: the certificates between finality and the
+     * floor, and empty blocks.
+     */
     private void restoreArchived(Round floor) {
-        // consensus.md, Persist before send
+        // consensus.md, Persist before send: this replica's votes depend on these certificates, so it must still be
+        // able to serve them.
         Round from = state().finalized();
         boolean more = floor.isAfter(from);
         while (more) {
@@ -449,10 +459,12 @@ public final class Replica implements Ingress.Knowledge {
         consensus.beginStep(time);
     }
 
+    /** Ends a step: makes its journal entries durable, and then sends its messages. */
     private void end() {
         useProvenBlocks();
         sendStatusToNewPeers();
-        // consensus.md, Admission: the votes of a step leave before anything is prepared for forwarding
+        // consensus.md, Admission: the outbox is released twice, so that the votes of this step do not wait while
+        // transactions are prepared for forwarding.
         release();
         pool.flush(state(), consensus.awaitsProposal());
         forwarder.flush(now, pool::isPending);
@@ -466,7 +478,10 @@ public final class Replica implements Ingress.Knowledge {
         outbox.release();
     }
 
-    /** Sends the status to peers that connected in this step. At the end of the step it covers all of them. */
+    /**
+     * Sends the status to the peers that connected in this step. It is built once, at the end of the step, so that it
+     * lists all of them as connected.
+     */
     private void sendStatusToNewPeers() {
         if (!newPeers.isEmpty()) {
             Message status = new Message.StatusMessage(statusGossip.of(state(), consensus.dissent()));
@@ -477,7 +492,7 @@ public final class Replica implements Ingress.Knowledge {
 
     // ---- peers
 
-    /** Called when a peer connects; {@code validator} is the consensus key that it proved to hold, if any. */
+    /** Adds a peer that has connected. The key is the consensus key that the peer has proved to hold, if any. */
     private void addPeer(PeerId peer, Optional<PublicKey> validator) {
         peers.connected(peer, validator);
         newPeers.add(peer);
@@ -485,7 +500,7 @@ public final class Replica implements Ingress.Knowledge {
         validator.ifPresent(key -> keyGuard.onConnected(peer, key));
     }
 
-    /** Called when a peer disconnects. */
+    /** Forgets a peer that has disconnected. */
     private void removePeer(PeerId peer) {
         peers.disconnected(peer);
         evidenceGossip.onDisconnected(peer);
@@ -498,9 +513,12 @@ public final class Replica implements Ingress.Knowledge {
         return effects.rules().parameters().delta();
     }
 
-    // ---- messages, verified
+    // ---- votes and proposals
 
-    /** The certificate that came with a proposal; {@code verified} is present if it is new. */
+    /**
+     * Handles the entry certificate that came with a proposal. The argument {@code verified} is present if the
+     * certificate is new.
+     */
     private void onEntry(Input.Received proposal, Optional<Verified<Certificate>> verified) {
         ((Message.ProposalMessage) proposal.message())
                 .entry()
@@ -521,8 +539,9 @@ public final class Replica implements Ingress.Knowledge {
             return;
         }
         if (consensus.onProposal(proposal)) {
-            // network.md, Gossip: no link budget covers proposals, so a leader gets only one valid body relayed in a
-            // view
+            // network.md, Gossip: no link budget limits proposals, so a block is forwarded only if it has no flaw and
+            // consensus has kept it, which it does for one block in a view. Otherwise only the leader's vote is
+            // forwarded.
             boolean usable = proposal.value().block().isGood() && consensus.holds(block.id());
             forward(
                     from,
@@ -532,11 +551,15 @@ public final class Replica implements Ingress.Knowledge {
                             : new Message.VoteMessage(vote));
         }
         if (fetcher.expects(block.id())) {
-            // The proposal contains a requested block, so use it even if the proposal itself was refused.
+            // This replica has requested the block, so it uses the block even if the proposal was of no use.
             addBlock(Verified.trusted(proposal.value().block()));
         }
     }
 
+    /**
+     * Counts a verified vote, and forwards it if it is new. {@link KeyGuard} sees it first, in case it is of this
+     * replica's own key.
+     */
     private void onVote(PeerId from, Verified<Vote> vote) {
         if (isSurplus(vote.value())) {
             return;
@@ -549,10 +572,12 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * An unverified vote for a subject that has a certificate already. If its author sent it, it counts as a heartbeat,
-     * and shows which certificates the author holds; a false claim affects only what this replica sends to that peer.
-     * The vote is verified only if it contradicts a held one, or if this replica or others may otherwise consider its
-     * author silent.
+     * Handles a late vote, which is one whose subject has a certificate already. It cannot change a decision, so it has
+     * not been verified.
+     *
+     * <p>If its author's own node sent it, the connection vouches for it. It then counts as a heartbeat, and shows
+     * which certificates the author holds. A false claim affects only what this replica sends to that peer. The
+     * signature is checked only if the vote contradicts a held one, or if {@link #isNeeded} says so.
      */
     private void onLateVote(PeerId from, Vote vote) {
         boolean byAuthor = isAuthor(from, vote);
@@ -570,7 +595,10 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    /** An unverified vote that the ingress expected to come after its quorum. If it does not, it is needed after all. */
+    /**
+     * Handles a vote whose verification ingress skipped because it expected the quorum to be complete. If there is no
+     * certificate yet, the vote is needed after all, and is verified now.
+     */
     private void verifyUnlessCertified(PeerId from, Vote vote) {
         if (holds(vote.subject())) {
             onLateVote(from, vote);
@@ -588,10 +616,12 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * Whether this replica, or a peer not connected to the vote's author, needs it as a heartbeat or for an epoch proof.
+     * Returns whether a late vote must be verified as a heartbeat or for an epoch proof. That is so if it came through
+     * another node, which cannot vouch for it, or if it must be forwarded to a peer that is not connected to its
+     * author.
      */
     private boolean isNeeded(Vote vote, boolean byAuthor) {
-        // consensus.md, Nullify: late messages, and those that came through others, are heard
+        // consensus.md, Nullify: a slow or distant validator is always late, and must not be taken for a silent one.
         return (consensus.isHeartbeat(vote) || consensus.isWantedForProof(vote))
                 && (!byAuthor
                         || !peers.notConnectedTo(
@@ -599,7 +629,7 @@ public final class Replica implements Ingress.Knowledge {
                                 .isEmpty());
     }
 
-    // ---- other messages
+    // ---- forwarding, certificates, blocks, transactions and evidence
 
     private void recordAuthor(PeerId from, Vote vote) {
         if (isAuthor(from, vote)) {
@@ -607,7 +637,10 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    /** Whether a peer is the author of a vote. Indexes are those of the vote's own epoch. */
+    /**
+     * Returns whether a peer is the author of a vote. The validator's index is looked up in the set of the vote's own
+     * epoch.
+     */
     private boolean isAuthor(PeerId peer, Vote vote) {
         return effects.sets()
                 .get(vote.subject().round().epoch())
@@ -618,10 +651,12 @@ public final class Replica implements Ingress.Knowledge {
 
     private void forward(PeerId from, Vote vote, Message message) {
         boolean own = state().self().equals(Optional.of(vote.validator()));
-        // network.md, Gossip: forwarded to peers that are not directly connected to its author
+        // network.md, Gossip: the author sends its vote to its own peers, so only those that are not connected to it
+        // need a copy.
         for (PeerId peer :
                 peers.notConnectedTo(vote.validator(), set(), vote.subject().round())) {
-            // A peer that has sent no status gets no blocks: anybody could multiply the traffic by listening.
+            // A peer that is no validator and has sent no status gets no blocks. Otherwise anybody could multiply this
+            // node's traffic just by connecting.
             boolean silent =
                     peers.status(peer).isEmpty() && peers.validator(peer, set()).isEmpty();
             if (!peer.equals(from) && !(silent && message instanceof Message.ProposalMessage)) {
@@ -642,13 +677,19 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    /** One finalization is always taken: the blocks that this replica lacks may have none of their own. */
+    /**
+     * Returns whether an unsolicited certificate is dropped because this replica is far behind. One finalization is
+     * always kept, because the blocks that this replica lacks may have none of their own.
+     */
     private boolean isSurplus(Certificate certificate) {
         return (certificate.kind() != VoteKind.FINALIZE || consensus.hasWaitingFinalization())
                 && isSurplus(certificate.round());
     }
 
-    /** A vote of the own key is taken wherever this replica may still sign, so that it does not contradict it. */
+    /**
+     * Returns whether a vote is dropped because this replica is far behind. A vote of its own key is kept in every
+     * round in which it may still sign, so that it does not contradict that vote.
+     */
     private boolean isSurplus(Vote vote) {
         Round round = vote.subject().round();
         return isSurplus(round) && !(consensus.isNear(round) && state().self().equals(Optional.of(vote.validator())));
@@ -665,11 +706,15 @@ public final class Replica implements Ingress.Knowledge {
         consensus.onCertificate(certificate);
     }
 
-    /** An unverified certificate that this replica holds already. The peer's copy may have other signers. */
+    /**
+     * Handles a certificate whose subject is certified here already, and which was therefore not verified. The peer's
+     * copy may have other signers, whose votes may be evidence or improve an epoch proof.
+     */
     private void onRepeatedCertificate(PeerId from, Certificate certificate) {
         peers.recordHasCertificate(from, certificate.subject());
         consensus.contradicting(certificate).forEach(vote -> onLateVote(from, vote));
-        // consensus.md, Epoch proofs: valid votes are kept, so a message wastes one check at most
+        // consensus.md, Epoch proofs: valid votes are kept and the loop stops at the first invalid one, so a message
+        // wastes at most one signature check.
         for (Vote vote : consensus.missingFromProof(certificate)) {
             Verdict<Vote> verdict = verifier.vote(vote, epochSets());
             useIfValid(from, verdict, verified -> onVote(from, verified));
@@ -679,16 +724,18 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    /** A requested block, with its finalization if the peer has one. */
+    /** Handles a requested block, which comes with its finalization if the peer has one. */
     private void onBlockResponse(
             PeerId from, Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization, boolean byId) {
         Block body = block.value().block();
-        // A block requested by id need not be final. Only a block sent for a height is claimed to be.
+        // A block that was requested by id need not be final. A peer claims finality only for a block that it sends for
+        // a height.
         boolean byHeight = !byId && catchUp.expects(from, body);
         if (!(byHeight || fetcher.expects(body.id())) || isTooFar(from, body)) {
             return;
         }
-        // The next block may be final only through a far descendant, whose finalization comes with it.
+        // The next block may be final only through a distant descendant. That finalization is kept however far ahead it
+        // is, because nothing else proves the block.
         boolean next = byHeight && body.height().equals(head().height().next());
         finalization
                 .filter(certificate -> (next && certificate.value().kind() == VoteKind.FINALIZE)
@@ -712,7 +759,10 @@ public final class Replica implements Ingress.Knowledge {
                 && !consensus.holdsAllUpTo(block.header().parent());
     }
 
-    /** Uses waiting blocks that were downloaded by height, once a certificate or a descendant names them. */
+    /**
+     * Hands consensus the downloaded blocks that a certificate or a descendant now names by hash. Until then they were
+     * only a peer's claim.
+     */
     private void useProvenBlocks() {
         Optional<Verified<CheckedBlock>> next = catchUp.take(fetcher::expects);
         while (next.isPresent()) {
@@ -724,26 +774,33 @@ public final class Replica implements Ingress.Knowledge {
     private void addBlock(Verified<CheckedBlock> verified) {
         Block block = verified.value().block();
         consensus.onBlock(verified);
-        // If there was no room for the block, it is still missing.
+        // If the block tree had no room for the block, the block is still missing, and the fetcher goes on.
         if (consensus.holds(block.id()) || !block.height().isAfter(head().height())) {
             fetcher.obtained(block.id(), block.header().parent());
         }
     }
 
-    /** Transactions from a peer. A round is given if they are passed to this replica as the leader of that round. */
+    /**
+     * Adds a peer's transactions to the pool. The message names a round if it is a pass, which tells this replica as
+     * that round's leader that transactions are pending.
+     */
     private void onTransactions(PeerId from, Optional<Round> round, List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
             pool.add(transaction, Optional.of(from), state(), now);
         }
         notifyPending();
-        // consensus.md, Idle: counts even if every transaction is known or the pool is full
+        // consensus.md, Idle: the sender has started its timers, so its pass counts even if every transaction was known
+        // or the pool is full.
         Optional<ValidatorIndex> validator = peers.validator(from, set());
         if (round.isPresent() && validator.isPresent()) {
             consensus.onForwarded(validator.get(), round.get());
         }
     }
 
-    /** Transactions of clients. All are pooled before any is proposed. The observer is told which were accepted. */
+    /**
+     * Adds the transactions of clients to the pool, and tells the observer which were accepted. All are added before
+     * any is proposed, so that they can share a block.
+     */
     private void addFromClients(List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
             Optional<Rejection> rejection =
@@ -767,7 +824,9 @@ public final class Replica implements Ingress.Knowledge {
         requests.onStatus(from, status, effects.newest());
     }
 
-    /** Verified evidence of misbehaviour. The votes and certificates in it are processed like others. */
+    /**
+     * Pools verified evidence. The votes and certificates in it are valid, so they are also handled like any others.
+     */
     private void onEvidence(PeerId from, Verified<Evidence> evidence) {
         if (!evidenceGossip.add(evidence.value(), Optional.of(from), state())) {
             requests.chargeDuplicate(from);
@@ -782,8 +841,8 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * Unverified evidence of an offence that was known when the message was received. It counts against the sender's
-     * quota. It is verified only if the offence is not known any more.
+     * Handles evidence that ingress did not verify, because its offence was known. It counts against the sender's
+     * quota. If the offence has been forgotten since, the evidence is verified now.
      */
     private void onRepeatedEvidence(PeerId from, Evidence evidence) {
         if (!requests.tryChargeDuplicate(from)) {
@@ -838,7 +897,8 @@ public final class Replica implements Ingress.Knowledge {
     private void tick() {
         replicaPorts.timers().arm(new Timer.Tick(), TICK);
         requests.onTick();
-        // consensus.md, Fetch: the fetcher gives up, and a replica of an old epoch may get no other input
+        // consensus.md, Fetch: the fetcher gives up a request after some attempts. The tick makes consensus ask again,
+        // because a replica that is still in an old epoch may get no other input.
         consensus.onTick();
         ConsensusState state = state();
         statusSent = !statusSent;
@@ -872,7 +932,7 @@ public final class Replica implements Ingress.Knowledge {
         return state().epoch().set();
     }
 
-    /** The height that this replica is catching up to. One that lacks an upgrade does not catch up. */
+    /** Returns the height that this replica is catching up to. A replica that lacks an upgrade does not catch up. */
     private Optional<Height> syncTarget() {
         return effects.rules().isSupported() ? catchUp.target(head().height(), set()) : Optional.empty();
     }
@@ -881,7 +941,10 @@ public final class Replica implements Ingress.Knowledge {
         return state().head();
     }
 
-    /** The validator sets with which incoming messages are verified. Immutable; replaced when an epoch begins. */
+    /**
+     * Returns the validator sets with which incoming messages are verified. The object is immutable, and is replaced
+     * when an epoch begins.
+     */
     @Override
     public EpochSets epochSets() {
         return effects.sets();
@@ -917,29 +980,29 @@ public final class Replica implements Ingress.Knowledge {
         return BlockTime.max(now, head().header().time());
     }
 
-    /** The entries that the journal must keep. Only valid between two steps. */
+    /** Returns the entries that the journal must keep. This may be called only between two steps. */
     public List<Entry> live() {
         return effects.live(state());
     }
 
-    /** Whether a block is held: the finalized head, or one above it. */
+    /** Returns whether a block is held: the finalized head, or one above it. */
     public boolean holds(BlockId block) {
         return consensus.holds(block);
     }
 
-    /** The held votes of a validator above finality, which answer its history request. */
+    /** Returns the held votes of a validator above finality, which answer its history request. */
     public List<Vote> votesOf(ValidatorIndex validator) {
         return state().votesOf(validator, Round.GENESIS, Integer.MAX_VALUE);
     }
 
-    /** The pending transactions, in the order in which blocks take them. */
+    /** Returns the pending transactions, in the order in which blocks take them. */
     List<Transaction> pending() {
         List<Transaction> transactions = new ArrayList<>();
         pool.pending().forEach(transactions::add);
         return transactions;
     }
 
-    /** The current state, for other threads. */
+    /** Returns an immutable copy of the current state, which other threads may read. */
     public ReplicaSnapshot snapshot() {
         ConsensusState state = state();
         return new ReplicaSnapshot(

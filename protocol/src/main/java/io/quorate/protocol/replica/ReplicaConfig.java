@@ -20,7 +20,7 @@ public record ReplicaConfig(
         boolean resumed,
         Optional<Height> haltHeight,
         BlockMemory blockMemory) {
-    /** A configuration without doppelganger check and halt height. */
+    /** Creates a configuration without a doppelganger check and without a halt height. */
     public ReplicaConfig(Genesis genesis, MempoolConfig mempool) {
         this(genesis, mempool, false, false, Optional.empty(), BlockMemory.FULL);
     }
@@ -29,17 +29,17 @@ public record ReplicaConfig(
         return new ReplicaConfig(genesis, mempool, check, resumed, haltHeight, blockMemory);
     }
 
-    /** This configuration for a replica that signs at once. */
+    /** Returns this configuration for a replica that signs at once. */
     public ReplicaConfig resuming() {
         return new ReplicaConfig(genesis, mempool, doppelgangerCheck, true, haltHeight, blockMemory);
     }
 
-    /** This configuration with another halt height. */
+    /** Returns this configuration with another halt height. */
     public ReplicaConfig haltingAt(Optional<Height> height) {
         return new ReplicaConfig(genesis, mempool, doppelgangerCheck, resumed, height, blockMemory);
     }
 
-    /** This configuration with another limit for the blocks that are not final. */
+    /** Returns this configuration with another limit for the blocks that are not final. */
     public ReplicaConfig withBlockMemory(BlockMemory memory) {
         return new ReplicaConfig(genesis, mempool, doppelgangerCheck, resumed, haltHeight, memory);
     }

@@ -10,11 +10,17 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Parameters;
 import java.util.Optional;
 
-/** Reads what a replica that starts needs to verify evidence: the sets and limits of the epochs in its window. */
+/**
+ * Reads the validator sets and block limits of the recent epochs from the store. A replica that starts needs them to
+ * verify evidence about those epochs.
+ */
 final class StoredEpochs {
     private StoredEpochs() {}
 
-    /** Ends at the first epoch whose set or limits are gone. Its messages are then dropped, and nobody is blamed. */
+    /**
+     * Reads the epochs from the current one backwards, through the evidence window. It stops at the first epoch whose
+     * set or limits were pruned. Messages of that epoch are then dropped, and nobody is blamed for them.
+     */
     static EpochSets read(BlockStore store, Application application, Genesis genesis) {
         BlockStore.Head head = store.head().orElseThrow();
         Optional<Parameters> governed = application.parameters(store.state());
@@ -30,7 +36,8 @@ final class StoredEpochs {
             Optional<BlockLimits> limits = governed.isEmpty()
                     ? Optional.of(genesis.limits())
                     : application.parameters(store.state(), epoch).map(Parameters::limits);
-            // An epoch ends with the block that the next one begins with.
+            // An epoch ends with the block that the next one begins on, so the later epoch's start shows whether this
+            // one has left the evidence window.
             boolean passed = head.block().header().time().isAfter(later.time().plus(Evidence.WINDOW))
                     && current - number > Evidence.WINDOW_EPOCHS;
             if (start.isEmpty() || limits.isEmpty() || passed) {

@@ -38,8 +38,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Adds admitted transactions to the mempool, and chooses the peers that get them: all at once, and later each new leader
- * again.
+ * Adds admitted transactions to the mempool, and chooses the peers that get them. A new transaction is forwarded at
+ * once. One that stays pending is sent again to each new leader, in case that leader has missed or dropped it.
  */
 final class TransactionPool {
     /** A transaction that is pending for this many views is sent to each new leader again. */
@@ -60,12 +60,14 @@ final class TransactionPool {
     private final Peers peers;
     private final Mempool mempool;
     private final Isolation isolation;
-    /** This replica's own transactions with evidence; bounded by the evidence pool and their lifetime. */
+    /**
+     * This replica's own transactions with evidence. Their number is bounded by the evidence pool and their lifetime.
+     */
     private final Map<TransactionId, Transaction> own = new LinkedHashMap<>();
 
     /**
-     * Transactions that could not be executed in this replica's own block, with their expiry. Peers may send them
-     * again.
+     * The transactions that could not be executed in this replica's own block, with their expiry. They are remembered
+     * because peers may send them again.
      */
     private final Map<TransactionId, BlockTime> banned = new LinkedHashMap<>();
 
@@ -89,7 +91,10 @@ final class TransactionPool {
                 application::modulesCalledBy);
     }
 
-    /** Adds a transaction of a client or a peer; returns the reason if it is refused. A pending one is not an error. */
+    /**
+     * Adds a transaction of a client or a peer, or returns why it is rejected. A transaction that is pending already is
+     * not an error.
+     */
     Optional<Rejection> add(
             Verified<Transaction> verified, Optional<PeerId> from, ConsensusState state, BlockTime now) {
         Transaction transaction = verified.value();
@@ -130,14 +135,15 @@ final class TransactionPool {
      */
     void addOwn(Transaction transaction, ConsensusState state, BlockTime now) {
         own.put(transaction.id(), transaction);
-        // So it is not an error if the mempool is full.
+        // The transaction is kept above in any case, so it does not matter if the mempool is full.
         var unused = add(Verified.trusted(transaction), Optional.empty(), state, now);
     }
 
     /**
-     * Whether transactions were added in this step that the current leader should propose. Those in blocks that are not
-     * final yet do not count. Nor do those that the leader sent itself: it may have dropped them since, and they are
-     * not sent back to it, so they must not start the view's timers (consensus.md, Idle). The next leader gets them.
+     * Returns whether this step has added a transaction that the current leader should propose. A transaction in a
+     * block that is not final yet does not count. Nor does one that the leader sent itself: the leader may have dropped
+     * it since, and it is not sent back, so it must not start the timers of the view (consensus.md, Idle). The next
+     * leader gets it.
      */
     boolean hasNew(ConsensusState state, Supplier<List<Block>> inFlight) {
         if (added.isEmpty()) {
@@ -158,8 +164,8 @@ final class TransactionPool {
     /**
      * Queues the transactions that were added in this step for the peers that need them.
      *
-     * @param pass whether they are passed to the leader too. For one that arrives after its block was notarized, that
-     *     would only cause an empty block (consensus.md, Idle)
+     * @param pass whether the leader is told to propose them. That would only cause an empty block if they have arrived
+     *     after their block was notarized (consensus.md, Idle)
      */
     void flush(ConsensusState state, boolean pass) {
         if (added.isEmpty()) {
@@ -188,15 +194,15 @@ final class TransactionPool {
         mempool.memberOf(transaction.id()).ifPresent(member -> forwarder.add(peer, transaction, member));
     }
 
-    /** Whether a transaction is in the mempool. */
+    /** Returns whether a transaction is in the mempool. */
     boolean isPending(TransactionId id) {
         return mempool.contains(id);
     }
 
     /**
-     * The peers to which transactions from {@code source} are forwarded. Those of a validator go to the peers that are
-     * not directly connected to it. Those of any other peer go to validators only, if some are connected: otherwise
-     * anybody could multiply its traffic through this replica.
+     * Returns the peers to which transactions from {@code source} are forwarded. Those of a validator go to the peers
+     * that are not directly connected to it. Those of any other peer go to validators only, if some are connected:
+     * otherwise anybody could multiply its traffic through this replica.
      */
     private List<PeerId> forwardTargets(PeerId source, ValidatorSet set, Round round) {
         Collection<PeerId> others = peers.validator(source, set)
@@ -212,9 +218,12 @@ final class TransactionPool {
         return validators.isEmpty() ? peers.all() : validators;
     }
 
-    /** Called when a view was entered. Tells its leader if transactions are pending; returns whether there are any. */
+    /**
+     * Tells the leader of a view that was just entered whether transactions are pending, and returns whether there are
+     * any.
+     */
     boolean enter(Round round, ValidatorIndex leader, ValidatorSet set, List<Block> inFlight) {
-        // consensus.md, Mempool: passed again to each new leader
+        // consensus.md, Mempool: a pending transaction is passed to each new leader until it is final.
         viewsEntered++;
         long waiting = isolation.countNotIsolated();
         for (Block block : inFlight) {
@@ -237,8 +246,8 @@ final class TransactionPool {
     }
 
     /**
-     * Sends old transactions to one peer after another, if the leader is not connected: each may have refused them
-     * once.
+     * Sends the old transactions to another peer in each view, because the leader is not connected. A peer that had no
+     * room for them before may now forward them.
      */
     private void sendStaleToNextPeer() {
         List<PeerId> all = peers.all();
@@ -252,8 +261,8 @@ final class TransactionPool {
         long mark = viewsEntered - STALE_VIEWS;
         List<Verified<Transaction>> stale = mempool.pendingSinceBefore(mark, MAX_STALE_COUNT, MAX_STALE_BYTES);
         if (stale.isEmpty()) {
-            // The oldest transaction may exceed the limit, as it holds evidence. It is sent alone, so that it blocks no
-            // others.
+            // The oldest transaction may exceed the size limit of a pass if it holds evidence. It is then sent alone,
+            // so that it does not block the others.
             stale = mempool.pendingSinceBefore(mark, 1, Transaction.MAX_EVIDENCE_BYTES);
         }
         return stale.stream().map(Verified::value).toList();
@@ -263,7 +272,10 @@ final class TransactionPool {
         return signer.key().filter(set.get(validator).key()::equals).isPresent();
     }
 
-    /** The transactions for the next proposal, in the order in which it takes them; this replica's own evidence comes first. */
+    /**
+     * Returns the transactions in the order in which the next proposal takes them. This replica's own evidence comes
+     * first.
+     */
     Iterable<Transaction> pending() {
         return () -> Stream.concat(
                         own.values().stream(),
@@ -279,9 +291,10 @@ final class TransactionPool {
         mempool.remove(ids);
         ids.forEach(own::remove);
         isolation.finalized(ids);
-        // Expired transactions must not cause further blocks.
+        // Expired transactions are dropped at once, because a pending transaction would cause a further block.
         expire(block.header().time());
-        // Only a penalty triggers this search, so that nobody can have pending evidence decoded again in every block.
+        // Pending evidence is searched only after a penalty. Otherwise anybody could have it decoded again in every
+        // block.
         if (IntStream.range(0, results.size())
                 .anyMatch(index -> results.get(index) instanceof TransactionResult.Ok
                         && replicaPorts
@@ -338,7 +351,7 @@ final class TransactionPool {
                         .isPresent());
     }
 
-    /** Whether the sender has no right to send this transaction, as of the last final block. */
+    /** Returns whether the sender has no right to send this transaction, as of the last final block. */
     boolean isSenderRefused(Transaction transaction) {
         return replicaPorts
                 .application()

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Has this replica's votes signed. No other class does. It asks {@link SafetyRules} whether a vote may be signed, requests
- * the signature, and writes the vote to the journal. The vote is sent only after the step's sync.
- * See consensus.md, Persist before send.
+ * Gets this replica's votes signed; no other class does. It asks {@link SafetyRules} whether a vote may be signed,
+ * requests the signature, and appends the vote to the journal. The {@link Outbox} sends the vote only after the step
+ * has synced the journal. See consensus.md, Persist before send.
  */
 record VoteSigner(EpochSigner signer, SigningJournal journal, SafetyRules safetyRules) {
     /**
-     * Requests a vote, or uses the one that was signed for its subject before.
+     * Requests a vote, or reuses the one that was signed for its subject before.
      *
      * @param use gets the vote at most once, now or in a later step
-     * @return the reason, if the vote is not allowed
+     * @return the rejection, if the safety rules forbid the vote
      */
     Optional<Rejection> sign(SigningRequest.OfVote request, ValidatorIndex validator, Consumer<Vote> use) {
         Subject subject = request.subject();
@@ -37,7 +37,8 @@ record VoteSigner(EpochSigner signer, SigningJournal journal, SafetyRules safety
     }
 
     private Vote record(Vote vote) {
-        // consensus.md, Signers: a vote whose round was decided meanwhile is only sent, as a heartbeat
+        // consensus.md, Signers: a remote signer may answer after the round was decided. The floor then protects that
+        // round, so the vote is not journaled. It is still sent, as a heartbeat.
         if (vote.subject().round().isAfter(safetyRules.floor())
                 && safetyRules.find(vote.subject()).isEmpty()) {
             journal.append(new SigningJournal.Entry.Signed(vote));

@@ -62,12 +62,12 @@ public final class Node implements NodeService, AutoCloseable {
 
     /** Completes with the reason if the node stops by itself. */
     public CompletableFuture<Throwable> failure() {
-        return parts.termination.failure();
+        return parts.node.termination.failure();
     }
 
     /** Completes with the halt height when the replica has halted there; the node may then be closed. */
     public CompletableFuture<Height> halted() {
-        return parts.termination.halted();
+        return parts.node.termination.halted();
     }
 
     /**
@@ -75,118 +75,118 @@ public final class Node implements NodeService, AutoCloseable {
      * snapshot then replaces its database.
      */
     public CompletableFuture<Height> restored() {
-        return parts.termination.restored();
+        return parts.node.termination.restored();
     }
 
     /** The node's metrics in Prometheus' text format. */
     public String scrape() {
-        parts.reports.flush();
-        return parts.instruments.metrics().scrape();
+        parts.monitoring.reports.flush();
+        return parts.monitoring.instruments.metrics().scrape();
     }
 
     /** The node's peer id. */
     public PeerId peerId() {
-        return parts.network.id();
+        return parts.peers.network.id();
     }
 
     /** The node's keys. */
     public NodeKeys keys() {
-        return parts.keys;
+        return parts.storage.keys;
     }
 
     /** Replaces the reserved nodes, given as multiaddresses with peer ids. */
     public void reserve(List<String> nodes) {
         if (!nodes.isEmpty()) {
-            parts.unreachableBootnodes.endCheck();
+            parts.peers.unreachableBootnodes.endCheck();
         }
-        parts.network.reserve(PeerNetworks.addresses(nodes));
+        parts.peers.network.reserve(PeerNetworks.addresses(nodes));
     }
 
     /** The port on which the node accepts peers. */
     public int port() {
-        return parts.network.port();
+        return parts.peers.network.port();
     }
 
     @Override
     public Chain chain() {
-        return parts.chain;
+        return parts.execution.chain;
     }
 
     @Override
     public Genesis genesis() {
-        return parts.genesis;
+        return parts.node.genesis;
     }
 
     @Override
     public ConsensusKeyring votingKeys() {
-        return parts.keys.consensus();
+        return parts.storage.keys.consensus();
     }
 
     @Override
     public Signer nodeKey() {
-        return parts.keys.node().signer();
+        return parts.storage.keys.node().signer();
     }
 
     @Override
     public LimitTree limits() {
-        return parts.limits;
+        return parts.node.limits;
     }
 
     @Override
     public BlockStore blocks() {
-        return parts.store;
+        return parts.storage.store;
     }
 
     @Override
     public ReplicaSnapshot consensus() {
-        return parts.published.snapshot();
+        return parts.node.published.snapshot();
     }
 
     @Override
     public RecentViews recent(int rounds) {
-        parts.reports.flush();
-        return parts.recent.recent(rounds);
+        parts.monitoring.reports.flush();
+        return parts.monitoring.recent.recent(rounds);
     }
 
     @Override
     public List<PeerSummary> peers() {
-        return parts.peers.get();
+        return parts.peers.connected.get();
     }
 
     @Override
     public List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions) {
-        return parts.transactionIntake.submit(transactions);
+        return parts.clients.intake.submit(transactions);
     }
 
     @Override
     public CompletableFuture<FinalTransaction> whenFinal(TransactionId id) {
-        return parts.finalityWaiters.when(id);
+        return parts.clients.finalityWaiters.when(id);
     }
 
     @Override
     public Optional<FinalTransaction> find(TransactionId id) {
-        return parts.finalityWaiters.find(id);
+        return parts.clients.finalityWaiters.find(id);
     }
 
     @Override
     public Height durable() {
-        return parts.finalityWaiters.durable();
+        return parts.clients.finalityWaiters.durable();
     }
 
     @Override
     public void onFinal(BooleanSupplier wanted, Runnable listener) {
-        parts.finalityWaiters.listen(wanted, listener);
+        parts.clients.finalityWaiters.listen(wanted, listener);
     }
 
     @Override
     public CompletableFuture<Boolean> addPeer(Multiaddr address) {
-        parts.unreachableBootnodes.endCheck();
-        return parts.network.add(address);
+        parts.peers.unreachableBootnodes.endCheck();
+        return parts.peers.network.add(address);
     }
 
     @Override
     public boolean ban(PeerId peer, Duration time) {
-        boolean banned = parts.network.ban(peer, time);
+        boolean banned = parts.peers.network.ban(peer, time);
         if (banned) {
             LOG.warn("banned {} for {} s at the operator's request", peer.text(), time.toSeconds());
         }
@@ -205,34 +205,34 @@ public final class Node implements NodeService, AutoCloseable {
 
     @Override
     public NodeHealth health() {
-        return parts.termination.failure().isDone()
-                ? NodeHealth.stopped(consensus(), names(), parts.diskMonitor.health(), "it has stopped")
-                : parts.health.check(consensus(), peers());
+        return parts.node.termination.failure().isDone()
+                ? NodeHealth.stopped(consensus(), names(), parts.storage.diskMonitor.health(), "it has stopped")
+                : parts.monitoring.health.check(consensus(), peers());
     }
 
     @Override
     public Progress progress() {
-        return parts.health.progress();
+        return parts.monitoring.health.progress();
     }
 
     @Override
     public boolean isOutdated(BlockHeader newest) {
-        return parts.health.isOutdated(newest);
+        return parts.monitoring.health.isOutdated(newest);
     }
 
     @Override
     public ValidatorNames names() {
-        return parts.names;
+        return parts.monitoring.names;
     }
 
     @Override
     public List<Offenders.Offender> offenders() {
-        return parts.limits.offenders().recent();
+        return parts.node.limits.offenders().recent();
     }
 
     @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
-        return parts.network.banOf(validator);
+        return parts.peers.network.banOf(validator);
     }
 
     /** Stops the node cleanly. */

@@ -110,7 +110,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
                 Optional.empty(),
                 new Observer() {});
         return new Replica(
-                new ReplicaConfig(genesis, Wiring.mempool(MemoryBudget.MINIMUM)),
+                new ReplicaConfig(genesis, NodeContext.mempool(MemoryBudget.MINIMUM)),
                 ports,
                 new Verifier(genesis.chain(), votes, SignatureSchemes.ed25519(), new SeenTransactions(8)));
     }

@@ -180,7 +180,7 @@ class ClosedNodesTest {
 
             awaitHeight(bob, govern(alice, addNodeKey(BOB)));
             write(bob, empty(bob, bob.nodeKey()));
-            assertThat(alice.parts.network.principal(bob.peerId())).isEqualTo(new Principal.Member("acme"));
+            assertThat(alice.parts.peers.network.principal(bob.peerId())).isEqualTo(new Principal.Member("acme"));
 
             govern(alice, revokeNodeKey(BOB));
             awaitRefusal(log, "the node key is revoked");
@@ -214,7 +214,7 @@ class ClosedNodesTest {
         Transaction relayed = empty(alice, ALICE.operator().signer());
         assertThat(anybody.submit(relayed).get()).isEmpty();
         assertThat(alice.whenFinal(relayed.id()).get().result()).isInstanceOf(TransactionResult.Ok.class);
-        assertThat(open.parts.network.principal(anybody.peerId())).isEqualTo(Principal.PUBLIC);
+        assertThat(open.parts.peers.network.principal(anybody.peerId())).isEqualTo(Principal.PUBLIC);
         assertThat(alice.peers()).extracting(PeerSummary::id).containsExactly(open.peerId());
     }
 
@@ -234,7 +234,7 @@ class ClosedNodesTest {
         awaitHeight(charlie, last);
         cluster.await(
                 "charlie knows bob as a member",
-                () -> charlie.parts.network.principal(bob.peerId()).equals(new Principal.Member("acme")));
+                () -> charlie.parts.peers.network.principal(bob.peerId()).equals(new Principal.Member("acme")));
     }
 
     @Test

@@ -35,7 +35,7 @@ class StuckReplicaTest {
                 InProcessCluster.in(directory).validators("alice").start()) {
             ClusterNode server = cluster.node("alice");
             Node node = server.node();
-            node.parts.inbox.offer(
+            node.parts.node.inbox.offer(
                     ResourceScope.validatorOf("nobody").connection(""),
                     Inbox.Lane.CONSENSUS,
                     new Input.Disconnected(NOBODY),

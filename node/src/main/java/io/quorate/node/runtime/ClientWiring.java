@@ -1,0 +1,43 @@
+package io.quorate.node.runtime;
+
+import io.quorate.node.health.HealthMonitor;
+import io.quorate.node.health.Progress;
+import io.quorate.node.runtime.clients.BacklogLimit;
+import io.quorate.node.runtime.clients.FinalityWaiters;
+import io.quorate.node.runtime.clients.TransactionIntake;
+import io.quorate.node.runtime.core.Published;
+import io.quorate.protocol.mempool.TransactionFilter;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.storage.blocks.RocksBlockStore;
+
+/** Creates the path on which clients' transactions reach the replica, and on which clients learn that they are final. */
+final class ClientWiring {
+    final BacklogLimit backlog;
+    final TransactionIntake intake;
+    final FinalityWaiters finalityWaiters;
+
+    /** Creates the parts. The answers to clients are completed on {@code events}. */
+    ClientWiring(
+            NodeContext node, RocksBlockStore store, ChainWiring execution, HealthMonitor health, TimerThread events) {
+        Published published = node.published;
+        TransactionFilter filter = execution.filter;
+        this.backlog = new BacklogLimit(
+                node.mempool.transactions(),
+                () -> published.snapshot().backlog().longest(),
+                System::nanoTime);
+        this.intake = new TransactionIntake(
+                execution.verifier,
+                node.inbox,
+                events.executor(),
+                transaction -> backlog.isFull(() -> execution
+                        .chain
+                        .share(store.state(), transaction)
+                        .map(share -> published.snapshot().backlog().aheadOf(share, transaction.sender()))
+                        .orElse(0)),
+                transaction -> filter.checkInclusion(transaction, new BlockTime(System.currentTimeMillis())),
+                filter::checkAdmission,
+                () -> health.progress() == Progress.LEFT_BEHIND,
+                filter::isFinalized);
+        this.finalityWaiters = new FinalityWaiters(store, events.executor());
+    }
+}

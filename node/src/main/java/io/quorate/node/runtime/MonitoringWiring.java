@@ -1,0 +1,78 @@
+package io.quorate.node.runtime;
+
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.health.HealthMonitor;
+import io.quorate.node.health.MemberProblem;
+import io.quorate.node.health.RecentObserver;
+import io.quorate.node.health.ValidatorActivity;
+import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.log.LogObserver;
+import io.quorate.node.metrics.Instrumentation;
+import io.quorate.node.signer.SignerClient;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.sync.ValidatorLag;
+import io.quorate.storage.blocks.RocksBlockStore;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Creates the parts that tell the operator about a node: the observers of its replica, its metrics and its health. */
+final class MonitoringWiring {
+    final ReportQueue reports;
+    final RecentObserver recent;
+    final ValidatorNames names;
+    final ValidatorActivity activity;
+    final ValidatorLag lag;
+    final Instrumentation instruments;
+    final HealthMonitor health;
+
+    MonitoringWiring(NodeContext node, StorageWiring storage, Optional<SignerClient> signer, Resources resources) {
+        RocksBlockStore store = storage.store;
+        NodeKeys keys = storage.keys;
+        this.reports = new ReportQueue(
+                resources.add(TimerThread.named("reports")).delayed(ReportQueue.DELAY),
+                System::nanoTime,
+                InstantSource.system());
+        this.recent = new RecentObserver(reports::nanos, reports::instant);
+        this.names = new ValidatorNames(
+                node.genesis,
+                epoch -> BlockStore.ifReadable(() -> store.epoch(epoch)).map(BlockStore.EpochStart::set),
+                store::state);
+        this.activity = new ValidatorActivity(
+                names, keys.consensus()::holds, node::blockInterval, reports::nanos, reports::instant);
+        this.lag = new ValidatorLag(names::set, ValidatorLag.THRESHOLD, reports::nanos);
+        this.instruments = resources.add(new Instrumentation(names, storage.base.root()));
+        // On a development chain the node's own operator key may be the owner.
+        List<PublicKey> owners = Stream.concat(
+                        node.config.identity().owners().stream(),
+                        Stream.of(keys.operator().publicKey().address()))
+                .toList();
+        this.health = new HealthMonitor(
+                activity,
+                keys.consensus(),
+                () -> signer.flatMap(SignerClient::problem),
+                () -> registeredConsensusKeys(storage),
+                () -> MemberProblem.find(
+                        store.state(), keys.consensus().held(), keys.operator().publicKey(), owners),
+                storage.diskMonitor::health,
+                node::blockInterval,
+                System::nanoTime,
+                InstantSource.system());
+    }
+
+    /** Creates the list of observers that only report, and so may get the replica's events late. */
+    List<Observer> observers() {
+        return List.of(instruments.observer(reports::nanos), new LogObserver(names), recent, activity, lag);
+    }
+
+    private static Optional<ValidatorAccount.Keys> registeredConsensusKeys(StorageWiring storage) {
+        ChainQueries queries = new ChainQueries(storage.store.state());
+        return queries.validator(queries.accountOf(storage.keys.operator().publicKey()))
+                .flatMap(ValidatorAccount::keys);
+    }
+}

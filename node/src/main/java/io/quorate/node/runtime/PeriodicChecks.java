@@ -1,0 +1,103 @@
+package io.quorate.node.runtime;
+
+import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
+import io.quorate.network.limits.LimitTree;
+import io.quorate.network.memory.FullCollections;
+import io.quorate.node.health.DiskMonitor;
+import io.quorate.node.health.NodeHealth;
+import io.quorate.node.health.UpgradeStatus;
+import io.quorate.node.log.DiskLog;
+import io.quorate.node.log.HealthLog;
+import io.quorate.node.log.UpgradeLog;
+import io.quorate.node.metrics.Instrumentation;
+import io.quorate.node.runtime.core.Published;
+import io.quorate.protocol.port.StateSnapshot;
+import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.sync.Retention;
+import io.quorate.protocol.types.SigningState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs a node's periodic work: reports of its health, pruning, and the checks of its disk and of upgrades. */
+final class PeriodicChecks {
+    static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final Wiring parts;
+    private final Published published;
+    private final StorageWiring storage;
+    private final Instrumentation instruments;
+    private final HealthLog healthLog = new HealthLog(System::nanoTime);
+    private final UpgradeLog upgradeLog = new UpgradeLog();
+
+    PeriodicChecks(Wiring parts) {
+        this.parts = parts;
+        this.published = parts.node.published;
+        this.storage = parts.storage;
+        this.instruments = parts.monitoring.instruments;
+    }
+
+    /** Schedules the short checks on {@code events}. Those that may take long, or must not wait, get their own threads. */
+    void start(TimerThread events, Resources resources) {
+        events.every(INTERVAL, FullCollections.check());
+        events.every(INTERVAL, this::report);
+        events.every(INTERVAL, this::reportUpgrade);
+        events.every(INTERVAL, parts.peers.log::summarize);
+        events.every(INTERVAL, storage.diskReserve::check);
+        events.every(INTERVAL, () -> parts.maintenance.startDue(retentionDemand()));
+        events.every(INTERVAL, this::checkBootnodes);
+        UpgradeReadiness readiness = new UpgradeReadiness(
+                parts.node.genesis.chain(),
+                parts.execution.chain,
+                storage.keys.operator().signer(),
+                transaction -> parts.clients.intake.submit(List.of(transaction)));
+        resources.add(TimerThread.named("upgrade")).every(INTERVAL, () -> {
+            ReplicaSnapshot replica = published.snapshot();
+            try (StateSnapshot state = storage.store.snapshot()) {
+                readiness.check(state, replica.head().time(), replica.signing() == SigningState.SIGNING);
+            }
+        });
+        DiskLog diskLog = new DiskLog();
+        resources
+                .add(TimerThread.named("disk-monitor"))
+                .every(DiskMonitor.INTERVAL, () -> diskLog.report(storage.diskMonitor.sample()));
+    }
+
+    private void report() {
+        PeerWiring peers = parts.peers;
+        LimitTree limits = parts.node.limits;
+        NodeHealth current = parts.monitoring.health.check(published.snapshot(), peers.connected.get());
+        healthLog.report(current);
+        peers.log.throttled(limits.offenders().recent());
+        instruments.report(current);
+        instruments.report(peers.network.traffic());
+        instruments.reportDropped(peers.verifierPool.dropped(), parts.node.inbox.dropped());
+        instruments.report(limits);
+        instruments.reportDuplicates(peers.verifierPool.repeated());
+    }
+
+    private void reportUpgrade() {
+        Optional<Upgrade> upgrade = UpgradeStatus.of(
+                parts.execution.chain,
+                storage.store.state(),
+                published.snapshot().epoch().set());
+        upgradeLog.report(upgrade);
+        instruments.metrics().upgrade(upgrade);
+    }
+
+    private void checkBootnodes() {
+        parts.peers
+                .unreachableBootnodes
+                .fatalError(parts.node.genesis, published.snapshot().head().height(), parts.peers.network.known())
+                .ifPresent(parts.node.termination::misconfigured);
+    }
+
+    private Retention.Demand retentionDemand() {
+        ReplicaSnapshot replica = published.snapshot();
+        return new Retention.Demand(
+                parts.clients.finalityWaiters.durable(),
+                parts.snapshots.oldest(),
+                parts.monitoring.lag.delaysPruning(replica.epoch().set(), replica.self()),
+                storage.diskReserve.isReached());
+    }
+}

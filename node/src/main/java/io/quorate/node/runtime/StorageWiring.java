@@ -1,0 +1,56 @@
+package io.quorate.node.runtime;
+
+import io.quorate.api.module.LoadedChain;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.network.limits.DiskReserve;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.health.DiskMonitor;
+import io.quorate.node.snapshot.SnapshotService;
+import io.quorate.protocol.sync.SyncConfig;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.blocks.RocksBlockStore;
+import io.quorate.storage.journal.FileSigningJournal;
+import io.quorate.storage.journal.JournalLimits;
+import java.util.function.Supplier;
+
+/** Opens what a node has on disk: the base path, the keys, the block store and the signing journal. */
+final class StorageWiring {
+    final BasePath base;
+    final NodeKeys keys;
+    final SnapshotService.Setup sync;
+    final RocksBlockStore store;
+    final FileSigningJournal journal;
+    final DiskReserve diskReserve;
+    final DiskMonitor diskMonitor;
+
+    /** Opens the storage. An empty store may first be filled from a snapshot of the peers. */
+    StorageWiring(
+            NodeContext node,
+            LoadedChain loaded,
+            SignatureScheme scheme,
+            Supplier<NodeKeys> keySource,
+            Resources resources) {
+        NodeConfig config = node.config;
+        this.base = resources.add(BasePath.lock(config.storage().basePath()));
+        StoreOpener opener = resources.add(new StoreOpener(config, base));
+        opener.check();
+        // Loading the keys may create them. That is the first write, so it comes after every other check.
+        this.keys = keySource.get();
+        this.sync = new SnapshotService.Setup(
+                new SyncConfig(
+                        node.genesis,
+                        config.storage().history(),
+                        config.storage().trusted(),
+                        config.voting().haltHeight()),
+                scheme,
+                loaded,
+                base,
+                config.memory(),
+                keys.consensus()::holds);
+        this.store = resources.add(opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, node.limits)));
+        this.journal = resources.add(FileSigningJournal.open(base, node.genesis.chain(), JournalLimits.DEFAULT));
+        this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
+        this.diskMonitor = new DiskMonitor(store.pendingWrite()::current, store::damage);
+    }
+}

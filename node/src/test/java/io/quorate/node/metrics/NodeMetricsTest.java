@@ -129,7 +129,7 @@ class NodeMetricsTest {
     void theScrapeHasTheRecordedValues() {
         String scrape = scrapeOfABusyNode();
         assertThat(scrape)
-                .contains("consensus_signing{reason=\"asking\"} 0.0\n")
+                .contains("consensus_signing{reason=\"awaiting_quorum\"} 0.0\n")
                 .contains("consensus_validator_silence_seconds{validator=\"dave\"} 42.0\n")
                 .contains("validator_clock_offset_seconds{validator=\"dave\"} 5.2\n")
                 .contains("network_bytes_total{direction=\"in\",message=\"vote\"} 100.0\n")

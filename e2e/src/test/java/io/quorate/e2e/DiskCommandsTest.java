@@ -49,7 +49,7 @@ class DiskCommandsTest {
 
             assertThat(Commands.succeed(directory, "top --rpc http://127.0.0.1:" + port))
                     .contains("a stopped node", "height 1,", "waiting for nothing");
-            assertThat(CommandResult.of("instance", "register", "one", "--rpc", "http://127.0.0.1:" + port)
+            assertThat(CommandResult.of("instance", "register", "alice/one", "--rpc", "http://127.0.0.1:" + port)
                             .err())
                     .contains("STOPPED");
 

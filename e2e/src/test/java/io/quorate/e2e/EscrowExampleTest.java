@@ -1,5 +1,8 @@
 package io.quorate.e2e;
 
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.Keystore;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.cluster.InProcessCluster;
@@ -94,8 +97,9 @@ class EscrowExampleTest {
 
     private void theJavaClientVerifiesThePayoutAtTheRestoredNode() throws Exception {
         dave.client().awaitHeight(alice().height());
+Keystore.open(directory.resolve("keys")).store("operator", DevelopmentKeys.DAVE.operator(), Optional.empty());
         assertThat(run("'" + ChildJava.PROGRAM + "' -cp '" + JAR + ":" + Shell.classPath() + "' example.escrow.Settle "
-                        + dave.client().url() + " genesis.json alice/order-1"))
+                        + dave.client().url() + " genesis.json alice/order-1 keys/operator.json"))
                 .contains("proven: PAID");
     }
 

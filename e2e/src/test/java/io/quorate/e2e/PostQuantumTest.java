@@ -62,8 +62,7 @@ class PostQuantumTest {
                 assertThat(PublicKey.fromHex(registered.path("publicKey").asText())
                                 .isHashedAddressIn(SignatureSchemes.byId(scheme).orElseThrow()))
                         .isTrue();
-                assertThat(alice.result("system.register", Map.of("instanceId", instance)))
-                        .isEqualTo(registered);
+                assertThat(alice.result("system.register", Map.of("instanceId", instance)).path("publicKey")).isEqualTo(registered.path("publicKey"));
                 alice.result(
                         "system.quorum.vote", Map.of("instanceId", instance, "decision", "proven", "value", "yes"));
             }

@@ -1,5 +1,6 @@
 package io.quorate.e2e;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -33,10 +34,10 @@ class TokenTest {
     private final LogCapture log = new LogCapture("quorate", Level.INFO);
 
     /** Behind a proxy, even a node of a development chain trusts no address. */
-    private InProcessCluster.Builder behindAProxy() {
+    private InProcessCluster.Builder behindAProxy() throws IOException {
         OperatorTokens.useTestDirectory();
         return InProcessCluster.in(directory)
-                .validators("alice")
+                .developmentChain("dev")
                 .setting("rpc-port", String.valueOf(port))
                 .setting("rpc-behind-proxy", "true");
     }
@@ -74,14 +75,14 @@ class TokenTest {
             assertThat(fail(1, "token create ci --scope read --out " + unused + operator))
                     .contains("exists");
             assertThat(unused).doesNotExist();
-            assertThat(succeed("token list" + operator)).containsPattern("ci +\\S+ +operator +vote:ci");
+            assertThat(succeed("token list" + operator)).containsPattern("ci +\\S+ +operator +vote:alice/ci");
             String secret = Files.readString(token).strip();
 
             String anybody = " --rpc " + nginx.url() + " --rpc-ca-file " + authority.file();
             String job = anybody + " --rpc-token-file " + token;
             String vote = "vote --decision release --value approve --instance ";
             succeed(vote + "ci" + job);
-            assertThat(fail(1, vote + "security" + job)).contains("permission denied", "vote:security");
+            assertThat(fail(1, vote + "security" + job)).contains("permission denied", "vote:alice/security");
             assertThat(fail(1, "kv put k v" + job)).contains("requires the scope admin");
             assertThat(fail(1, "token create mine --scope admin --out " + unused + job))
                     .contains("permission denied");

@@ -50,10 +50,10 @@ final class CommitCommand extends ClientCommand<Changed> {
     @Override
     protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         String value = valueOption.read(terminal);
-        var unused = OperatorException.check(
-                "", () -> new QuorumOperation.CastVote(ballot.instance(), ballot.decision(), value, Optional.empty()));
         Optional<SigningClient> local = signing.client(client, terminal);
         ballot.complete(client, local);
+        var unused = OperatorException.check(
+                "", () -> new QuorumOperation.CastVote(ballot.instance(), ballot.decision(), value, Optional.empty()));
         String decision = ballot.decision();
         String instance = ballot.instance();
         ChainId chain =

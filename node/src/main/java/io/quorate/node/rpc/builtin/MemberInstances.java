@@ -79,6 +79,8 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
 
     /** Refuses what the chain would refuse, before a key file is created for it. */
     private Member operatorsMember(String name) throws RpcException {
+        // This comes first, because quorate inspect has no operator key, and adding one would not help.
+        RegisterMethods.requireRunning(node);
         Sender operator =
                 new Members(node.blocks().state()).sender(keys.operator().publicKey());
         if (!operator.has(Role.OPERATOR)) {
@@ -120,7 +122,6 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     }
 
     private OwnKey create(String name, Member member) throws RpcException {
-        RegisterMethods.requireRunning(node);
         Members members = new Members(node.blocks().state());
         Signer signer = keys.unregistered(name, key -> members.sender(key) instanceof Sender.Unknown)
                 .orElseThrow(RegisterMethods::keyLimit);

@@ -129,7 +129,7 @@ class ByzantineValidatorTest {
     }
 
     private String diagnosis(String member) {
-        return Commands.run("diagnose --rpc " + cluster.node(member).rpcUrl()).out();
+        return Cli.run("diagnose --rpc " + cluster.node(member).rpcUrl()).out();
     }
 
     private void assertHarmless(String behaviours) throws Exception {

@@ -28,37 +28,36 @@ class CompatibilityTest {
     @BeforeEach
     void unpack() throws Exception {
         Programs.Ran ran =
-                Programs.run(directory, "", Commands.words(directory, "tar --no-same-owner -C DIR -xzf " + archive));
+                Programs.run(directory, "", Cli.words(directory, "tar --no-same-owner -C DIR -xzf " + archive));
         assertThat(ran.status()).as(ran.toString()).isZero();
     }
 
     @Test
     void itsReceiptsAreValid() {
-        assertThat(Commands.succeed(directory, "verify DIR/transaction.json" + CHAIN))
+        assertThat(Cli.succeed(directory, "verify DIR/transaction.json" + CHAIN))
                 .contains("was executed and succeeded");
-        assertThat(Commands.succeed(directory, "verify DIR/value.receipt" + CHAIN))
-                .contains("before-kill", "two");
+        assertThat(Cli.succeed(directory, "verify DIR/value.receipt" + CHAIN)).contains("before-kill", "two");
         assertApproved("approval.json", "approved");
     }
 
     @Test
     void itsSnapshotAndSigningHistoryAreImported() {
-        Commands.succeed(directory, "snapshot import --base-path DIR/restored --in DIR/state.snapshot" + CHAIN);
-        Commands.succeed(directory, "key protection import --base-path DIR/data --in DIR/history.json" + CHAIN);
+        Cli.succeed(directory, "snapshot import --base-path DIR/restored --in DIR/state.snapshot" + CHAIN);
+        Cli.succeed(directory, "key protection import --base-path DIR/data --in DIR/history.json" + CHAIN);
 
-        assertThat(Commands.succeed(directory, "verify --base-path DIR/restored" + CHAIN))
+        assertThat(Cli.succeed(directory, "verify --base-path DIR/restored" + CHAIN))
                 .startsWith("valid: ");
     }
 
     @Test
     void itsValidatorContinuesTheChainAndANewNodeExecutesAllBlocks() throws Exception {
-        assertThat(Commands.succeed(directory, "verify --base-path DIR/data" + CHAIN))
+        assertThat(Cli.succeed(directory, "verify --base-path DIR/data" + CHAIN))
                 .startsWith("valid: ");
         String keys = " --base-path DIR/follower --passphrase-file DIR/passphrase";
-        Commands.succeed(directory, "key generate --purpose node" + keys);
+        Cli.succeed(directory, "key generate --purpose node" + keys);
         int peers = TestPorts.free();
         String reserved = "/ip4/127.0.0.1/tcp/" + peers + "/p2p/"
-                + Commands.succeed(directory, "key inspect --base-path DIR/follower")
+                + Cli.succeed(directory, "key inspect --base-path DIR/follower")
                         .replaceFirst("(?s).*(12D3KooW\\w+).*", "$1");
         int rpc = TestPorts.free();
         String monitor = " --rpc http://127.0.0.1:" + rpc + " --rpc-token-file DIR/monitor.token";
@@ -66,11 +65,11 @@ class CompatibilityTest {
         try (NodeProcess validator = start(
                 "validator", "--config DIR/node.toml --port 0 --reserved-nodes " + reserved + " --rpc-port " + rpc)) {
             awaitSuccess(validator, "kv get validator-1/before-stop" + monitor);
-            assertThat(Commands.succeed(directory, "kv get validator-1/before-stop" + monitor))
+            assertThat(Cli.succeed(directory, "kv get validator-1/before-stop" + monitor))
                     .contains("one");
-            assertThat(Commands.succeed(directory, "kv get validator-1/before-kill" + monitor))
+            assertThat(Cli.succeed(directory, "kv get validator-1/before-kill" + monitor))
                     .contains("two");
-            Commands.succeed(directory, "vote --instance security --decision pending --value yes" + operator);
+            Cli.succeed(directory, "vote --instance security --decision pending --value yes" + operator);
 
             String address = validator.out().replaceFirst("(?s).*?listening on (\\S+).*", "$1");
             int port = TestPorts.free();
@@ -79,7 +78,7 @@ class CompatibilityTest {
                     "--listen-addr 127.0.0.1 --port " + peers + keys + " --rpc-port " + port + " --bootnodes " + address
                             + CHAIN)) {
                 long height = Rpc.JSON
-                        .readTree(Commands.succeed(directory, "kv put last three --json" + operator))
+                        .readTree(Cli.succeed(directory, "kv put last three --json" + operator))
                         .required("height")
                         .asLong();
                 awaitSuccess(
@@ -92,7 +91,7 @@ class CompatibilityTest {
     }
 
     private void assertApproved(String receipt, String topic) {
-        assertThat(Commands.succeed(
+        assertThat(Cli.succeed(
                         directory,
                         "verify DIR/" + receipt + " --policy DIR/policy.json --expect yes --decision validator-1/"
                                 + topic + CHAIN))
@@ -101,13 +100,13 @@ class CompatibilityTest {
 
     private NodeProcess start(String name, String options) throws IOException {
         return NodeProcess.start(
-                directory, name, Commands.words(directory, options + " --prometheus-port 0 --exit-with-parent"));
+                directory, name, Cli.words(directory, options + " --prometheus-port 0 --exit-with-parent"));
     }
 
     private void awaitSuccess(NodeProcess node, String line) throws InterruptedException {
-        Await.until(line, () -> Commands.run(directory, line) + "\n" + node, () -> {
+        Await.until(line, () -> Cli.run(directory, line) + "\n" + node, () -> {
             assertThat(node.isAlive()).as(node::toString).isTrue();
-            return Commands.run(directory, line).status() == 0;
+            return Cli.run(directory, line).status() == 0;
         });
     }
 }

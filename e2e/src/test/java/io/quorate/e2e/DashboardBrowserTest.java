@@ -34,6 +34,10 @@ class DashboardBrowserTest {
             String url = cluster.start("alice", ports).rpcUrl() + "/";
             cluster.start("bob", Map.of());
             cluster.start("charlie", Map.of());
+            // Dave must stay in the set for an epoch, because the page shows only the votes that make a quorum, and the
+            // script
+            // waits for three. A penalty in the first epoch, which ends with the first block, would remove him at once.
+            cluster.awaitBlocks(3);
             ByzantineNode dave = ByzantineNode.start(cluster, DAVE, "equivocate");
 
             try (BrowserScript script = BrowserScript.start(installed, "network.js", url)) {

@@ -18,18 +18,17 @@ class DiskCommandsTest {
         try (NodeProcess node = NodeProcess.start(
                 directory,
                 "node",
-                Commands.words(directory, "--chain dev --base-path DIR/old --port 0 --rpc-port 0 --halt-height 1"))) {
+                Cli.words(directory, "--chain dev --base-path DIR/old --port 0 --rpc-port 0 --halt-height 1"))) {
             assertThat(node.awaitEnd()).as(node.toString()).isZero();
         }
 
-        assertThat(Commands.succeed(directory, "verify --chain dev --base-path DIR/old"))
+        assertThat(Cli.succeed(directory, "verify --chain dev --base-path DIR/old"))
                 .startsWith("valid: ");
-        assertThat(Commands.succeed(directory, "snapshot list --base-path DIR/old"))
-                .startsWith("no snapshots yet");
-        Commands.succeed(directory, "snapshot export --chain dev --base-path DIR/old --out DIR/file");
-        assertThat(Commands.succeed(directory, "snapshot verify --chain dev --in DIR/file"))
+        assertThat(Cli.succeed(directory, "snapshot list --base-path DIR/old")).startsWith("no snapshots yet");
+        Cli.succeed(directory, "snapshot export --chain dev --base-path DIR/old --out DIR/file");
+        assertThat(Cli.succeed(directory, "snapshot verify --chain dev --in DIR/file"))
                 .startsWith("valid: the complete state of block 1 ");
-        Commands.succeed(directory, "snapshot import --chain dev --base-path DIR/new --in DIR/file");
+        Cli.succeed(directory, "snapshot import --chain dev --base-path DIR/new --in DIR/file");
 
         try (RandomAccessFile journal =
                 new RandomAccessFile(directory.resolve("old/journal/current").toFile(), "rw")) {
@@ -44,10 +43,10 @@ class DiskCommandsTest {
         try (NodeProcess inspect = NodeProcess.start(
                 directory,
                 "inspect",
-                Commands.words(directory, "inspect --chain dev --base-path DIR/new --rpc-port " + port))) {
+                Cli.words(directory, "inspect --chain dev --base-path DIR/new --rpc-port " + port))) {
             Await.until("the server", inspect::toString, () -> inspect.out().contains("serving"));
 
-            assertThat(Commands.succeed(directory, "top --rpc http://127.0.0.1:" + port))
+            assertThat(Cli.succeed(directory, "top --rpc http://127.0.0.1:" + port))
                     .contains("a stopped node", "height 1,", "waiting for nothing");
             assertThat(CommandResult.of("instance", "register", "alice/one", "--rpc", "http://127.0.0.1:" + port)
                             .err())

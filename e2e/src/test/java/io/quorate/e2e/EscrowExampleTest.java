@@ -1,16 +1,16 @@
 package io.quorate.e2e;
 
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.keystore.Keystore;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.Keystore;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class EscrowExampleTest {
         shell = Shell.in(directory);
         Path faulty = directory.resolve("faulty.jar");
         FaultyModule.writeJar(faulty);
-        Commands.succeed(
+        Cli.succeed(
                 directory,
                 "genesis new --development 4 --out DIR/genesis.json --block-interval 200ms --module " + JAR
                         + " --module " + faulty + " --module-settings escrow={\"balances\":{\"alice\":100}}");
@@ -97,7 +97,7 @@ class EscrowExampleTest {
 
     private void theJavaClientVerifiesThePayoutAtTheRestoredNode() throws Exception {
         dave.client().awaitHeight(alice().height());
-Keystore.open(directory.resolve("keys")).store("operator", DevelopmentKeys.DAVE.operator(), Optional.empty());
+        Keystore.open(directory.resolve("keys")).store("operator", DevelopmentKeys.DAVE.operator(), Optional.empty());
         assertThat(run("'" + ChildJava.PROGRAM + "' -cp '" + JAR + ":" + Shell.classPath() + "' example.escrow.Settle "
                         + dave.client().url() + " genesis.json alice/order-1 keys/operator.json"))
                 .contains("proven: PAID");

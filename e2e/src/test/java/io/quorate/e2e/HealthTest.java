@@ -23,7 +23,7 @@ class HealthTest {
             String diagnose = "diagnose --rpc " + alice.url();
             alice.awaitStatus("/health", 200);
             alice.awaitStatus("/ready", 200);
-            Commands.succeed(diagnose);
+            Cli.succeed(diagnose);
 
             cluster.stop("bob");
 
@@ -34,7 +34,7 @@ class HealthTest {
                     .contains("no block finalized for", "not connected: bob, charlie")
                     .doesNotContain("validator 1", "validators [");
             assertThat(alice.get("/ready").status()).isEqualTo(503);
-            assertThat(Commands.run(diagnose).status()).isOne();
+            assertThat(Cli.run(diagnose).status()).isOne();
             cluster.await(
                     "alice warns",
                     () -> log.lines().stream().anyMatch(line -> line.contains("not connected: bob, charlie")));

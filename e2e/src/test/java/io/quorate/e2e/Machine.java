@@ -56,7 +56,7 @@ final class Machine implements AutoCloseable {
     /** Runs {@code quorate testnet}, and gives each machine its owner key and the local addresses of the others. */
     static List<Machine> testnet(Path directory, int validators, String options) throws IOException {
         Path net = directory.resolve("net");
-        Commands.succeed("testnet --validators " + validators + " --out " + net + options);
+        Cli.succeed("testnet --validators " + validators + " --out " + net + options);
         List<Machine> machines = new ArrayList<>();
         for (int number = 1; number <= validators; number++) {
             machines.add(new Machine(net, "validator-" + number));
@@ -149,7 +149,7 @@ final class Machine implements AutoCloseable {
 
     /** Runs a command that must succeed, and returns its output. */
     String succeed(String line) {
-        return Commands.output(name + ": " + line, run(line));
+        return Cli.output(name + ": " + line, run(line));
     }
 
     /** Runs lines of the manual, which must succeed, and returns the output of their {@code quorate} commands. */
@@ -167,7 +167,7 @@ final class Machine implements AutoCloseable {
                         .results()
                         .collect(Collectors.toMap(option -> option.group(1), option -> option.group(2))));
             } else if (line.startsWith("quorate ")) {
-                output.append(Commands.output(name + ": " + line, run(line.substring("quorate ".length()), carrier)));
+                output.append(Cli.output(name + ": " + line, run(line.substring("quorate ".length()), carrier)));
             } else {
                 Programs.Ran ran = Shell.in(home).run(line);
                 assertThat(ran.status()).as("%s: %s", line, ran).isZero();

@@ -42,7 +42,7 @@ class OperatorsDayTest {
                     String name = names.get(i);
                     load.awaitWrites();
                     cluster.stop(name);
-                    assertThat(Commands.succeed("status --rpc " + urls.get(i) + " --rpc " + urls.get(2)))
+                    assertThat(Cli.succeed("status --rpc " + urls.get(i) + " --rpc " + urls.get(2)))
                             .startsWith("node        charlie");
                     new Rpc(cluster.start(name, ports.get(name))).awaitStatus("/ready", 200);
                 }

@@ -40,7 +40,7 @@ class PostQuantumTest {
     @ValueSource(strings = {"ed25519+ml-dsa-65", "ml-dsa-65", "falcon-1024", "ed25519+falcon-1024"})
     void aByzantineValidatorIsJailedAndADecisionProvenOffline(String scheme) throws Exception {
         Path genesis = directory.resolve("genesis.json");
-        Commands.succeed("genesis new --development 4 --scheme " + scheme + Machine.SHORT_EPOCHS + " --out " + genesis);
+        Cli.succeed("genesis new --development 4 --scheme " + scheme + Machine.SHORT_EPOCHS + " --out " + genesis);
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                 .developmentChain(genesis.toString())
                 .absent("dave")
@@ -62,7 +62,9 @@ class PostQuantumTest {
                 assertThat(PublicKey.fromHex(registered.path("publicKey").asText())
                                 .isHashedAddressIn(SignatureSchemes.byId(scheme).orElseThrow()))
                         .isTrue();
-                assertThat(alice.result("system.register", Map.of("instanceId", instance)).path("publicKey")).isEqualTo(registered.path("publicKey"));
+                assertThat(alice.result("system.register", Map.of("instanceId", instance))
+                                .path("publicKey"))
+                        .isEqualTo(registered.path("publicKey"));
                 alice.result(
                         "system.quorum.vote", Map.of("instanceId", instance, "decision", "proven", "value", "yes"));
             }

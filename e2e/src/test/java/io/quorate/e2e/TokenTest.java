@@ -1,6 +1,5 @@
 package io.quorate.e2e;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -9,6 +8,7 @@ import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.network.http.TlsPaths;
 import io.quorate.node.cluster.InProcessCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs {@code quorate} command lines in this process. Spaces separate the words of a line. */
-final class Commands {
-    private Commands() {}
+final class Cli {
+    private Cli() {}
 
     /** The words of a line, with the directory in place of {@code DIR}. */
     static List<String> words(Path directory, String line) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.network.p2p.TestPeer.Event;
+import io.quorate.network.p2p.admission.AdmissionPolicy;
+import io.quorate.network.p2p.admission.Roster;
 import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
@@ -17,7 +19,9 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PeerNetworkTest {
@@ -73,7 +77,12 @@ class PeerNetworkTest {
     @Test
     void peerLookupIsAnswered() throws IOException {
         try (TestPeer alice = TestPeer.start(1, config -> config.withTimes(NetworkConfig.Times.defaults()));
-                RawPeer asker = new RawPeer(9, alice.socket()).handshake()) {
+                RawPeer asker = new RawPeer(9, alice.socket())) {
+            // The answer holds only records of members, and the asker's is the only one that alice knows.
+            Roster roster =
+                    new Roster(Map.of(TestPeer.key(9).publicKey(), "acme"), Set.of(), Map.of(), Set.of(), List.of());
+            alice.network().admit(new AdmissionPolicy(AdmissionPolicy.Mode.CLOSED, roster, true));
+            asker.handshake();
             awaitRecords(asker); // every connection begins with some
             List<Multiaddr> address = List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/1"));
             PeerRecord own = PeerRecord.sign(TestPeer.identity(9), 1, address);

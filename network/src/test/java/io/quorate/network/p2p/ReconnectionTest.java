@@ -156,12 +156,14 @@ class ReconnectionTest {
             alice.awaitConnected(bob);
             bob.awaitConnected(alice);
             alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a forged block");
+            alice.await(Event.Disconnected.class, event -> event.peer().equals(bob.id()));
+            alice.awaitConnected(bob);
             assertThat(alice.network().peer(bob.id()).map(PeerInfo::reserved)).contains(true);
 
             alice.network().reserve(List.of());
             assertThat(alice.network().peer(bob.id()).map(PeerInfo::reserved)).contains(false);
             assertThat(alice.network().ban(bob.id(), Duration.ofHours(1))).isTrue();
-            alice.await(Event.Disconnected.class, event -> event.peer().equals(bob.id()));
+            alice.awaitNth(2, Event.Disconnected.class, event -> event.peer().equals(bob.id()));
         }
     }
 

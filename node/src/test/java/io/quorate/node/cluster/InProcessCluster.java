@@ -333,7 +333,7 @@ public final class InProcessCluster implements AutoCloseable {
                 "rpc-port", "0",
                 "prometheus-port", "0",
                 "memory", "512MB"));
-        if (hasDevelopmentKeys) {
+        if (hasDevelopmentKeys && DevelopmentKeys.byName(member).isPresent()) {
             all.put("development-key", member);
         }
         if (members.containsKey(member)) {

@@ -2,6 +2,7 @@ package io.quorate.node.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.staking.EpochEnd;
 import io.quorate.network.LogCapture;
@@ -120,10 +121,12 @@ class LogObserverTest {
 
     @Test
     void aNullifiedViewIsLoggedWithItsLeaderAndReasonButNotAgainAtOnce() {
-        observer.nullified(Round.of(1, 7), new ValidatorIndex(1), NullifyReason.LEADER_TIMEOUT);
-        observer.nullified(Round.of(1, 11), new ValidatorIndex(1), NullifyReason.LEADER_TIMEOUT);
-        assertThat(log.lines())
-                .containsExactly(
-                        "view 1/7, led by bob, was nullified: its proposal did not arrive in time (leader_timeout)");
+        try (LogCapture info = new LogCapture("quorate.consensus", Level.INFO)) {
+            observer.nullified(Round.of(1, 7), new ValidatorIndex(1), NullifyReason.LEADER_TIMEOUT);
+            observer.nullified(Round.of(1, 11), new ValidatorIndex(1), NullifyReason.LEADER_TIMEOUT);
+            assertThat(info.lines())
+                    .containsExactly(
+                            "view 1/7, led by bob, was nullified: its proposal did not arrive in time (leader_timeout)");
+        }
     }
 }

@@ -269,7 +269,7 @@ class VotingOverRpcTest {
         assertThat(shown).contains("Value (hidden): ").contains("commitment 1 on \"hidden\"");
         assertThat(shown)
                 .contains("reveal it after ")
-                .contains("quorate decision reveal --instance asked --decision hidden");
+                .contains("quorate decision reveal --instance alice/asked --decision hidden");
         assertThat(shown).doesNotContain("aubergine");
         try (Stream<Path> files = Files.list(file("asked"))) {
             Path file = files.findFirst().orElseThrow();

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Less than a third of Byzantine validators do no harm, and equivocators are found. */
 class ByzantineBehaviorsTest {
@@ -39,8 +40,13 @@ class ByzantineBehaviorsTest {
         assertThat(run(4, 1, kind).violation()).isEmpty();
     }
 
+    static Stream<BehaviorKind> kindsForSevenNodes() {
+        int stride = SampleSize.of(4, 1);
+        return Stream.of(BehaviorKind.values()).filter(kind -> kind.ordinal() % stride == 0);
+    }
+
     @ParameterizedTest
-    @EnumSource(BehaviorKind.class)
+    @MethodSource("kindsForSevenNodes")
     @Tag("full")
     void twoByzantineOfSevenAreTolerated(BehaviorKind kind) {
         assertThat(run(7, 2, kind).violation()).isEmpty();
@@ -108,7 +114,7 @@ class ByzantineBehaviorsTest {
     /** Such a run lasts a second, but the second replica in line to submit evidence waits for two. */
     @Test
     void equivocationInTheLastSecondOfARunIsPunishedToo() {
-        for (long seed = 1; seed <= 8; seed++) {
+        for (long seed = 1; seed <= SampleSize.of(3, 8); seed++) {
             RunResult runResult = Simulation.run(
                     new SimulateOptions(4, 1, seed, 5, List.of(), List.of(), Delays.LAN, 0, 0, Optional.empty(), 0)
                             .scenario());

@@ -6,6 +6,9 @@ import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -24,18 +27,29 @@ class CorpusTest {
     /** The number of views in the soak. Another number would make another scenario of the same seed. */
     private static final long SOAK_VIEWS = 100;
 
+    /** Few seeds with few nodes that together have every kind of fault. Each is the one that adds the most kinds. */
     static Stream<Long> aSeedForEachKindOfFault() {
-        return StoredScenarios.faultKinds()
-                .map(CorpusTest::firstSeedWith)
-                .distinct()
-                .sorted();
+        List<Scenario> small = LongStream.range(0, SEEDS)
+                .mapToObj(seed -> RandomMix.of(seed, VIEWS))
+                .filter(scenario -> scenario.nodes() == 4 || scenario.nodes() == 5)
+                .toList();
+        List<Class<?>> missing = new ArrayList<>(StoredScenarios.faultKinds().toList());
+        List<Long> seeds = new ArrayList<>();
+        while (!missing.isEmpty()) {
+            Scenario best = Collections.max(
+                    small,
+                    Comparator.comparingLong(scenario ->
+                            missing.stream().filter(kind -> has(scenario, kind)).count()));
+            assertThat(missing.removeIf(kind -> has(best, kind)))
+                    .as("a seed of the corpus draws one of %s", missing)
+                    .isTrue();
+            seeds.add(best.seed());
+        }
+        return seeds.stream();
     }
 
-    private static long firstSeedWith(Class<?> kind) {
-        return LongStream.range(0, SEEDS)
-                .filter(seed -> RandomMix.of(seed, VIEWS).faults().stream().anyMatch(kind::isInstance))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no seed of the corpus draws " + kind.getSimpleName()));
+    private static boolean has(Scenario scenario, Class<?> kind) {
+        return scenario.faults().stream().anyMatch(kind::isInstance);
     }
 
     static LongStream otherSeeds() {

@@ -82,7 +82,8 @@ final class BlockExecutor {
         // The price of a transaction covers this lookup.
         Sender sender = new Members(state).sender(transaction.sender());
         TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(block, sender);
-        // Two certificates of a large set exceed the limit by themselves.
+        // The first evidence of a block is exempt from the work limit, because verifying two certificates of a large
+        // validator set can exceed that limit by itself.
         long work = evidence && !hasEvidence ? 0 : scope.meter().used();
         if (work > Chain.MAX_BLOCK_WORK - limitedWork) {
             return Optional.of(new Exclusion.BlockFull());

@@ -364,7 +364,8 @@ public final class Chain implements Application {
                 .or(() -> sender.active()
                         .flatMap(key -> checkBalance(
                                 parent, time, Payer.general(key.member().getName())))
-                        // Only its execution shows who pays for a transaction of a lane.
+                        // A transaction of the reserved lane may be free, or be paid by an owner. Only executing it
+                        // shows which, so a used-up balance does not exclude it here.
                         .filter(usedUp -> !SenderRights.isInLane(sender, transaction)));
     }
 
@@ -406,8 +407,8 @@ public final class Chain implements Application {
         if (signed.isPresent()) {
             GovernanceProto.OwnerRequest request =
                     OwnerRequests.decode(signed.get().getRequest());
-            // The owner pays whatever the outcome. This spares a trial, which for an approval may take all the work of
-            // a transaction.
+            // The owner pays for an authentic request whether it succeeds or fails, so checking the owner's balance is
+            // enough. This avoids a trial execution, which for an approval can take all the work of a transaction.
             if (!StorageCosts.onlyRevokes(request)
                     && checkOwnerRequest(state, time, signed.get()).isEmpty()) {
                 return checkBalance(state, time, Payer.governance(request.getMember()));
@@ -493,7 +494,8 @@ public final class Chain implements Application {
                 operation -> calls.computeIfAbsent(operation.getModule(), name -> new ArrayList<>())
                         .add(operation.getCall()));
         if (invalid.isPresent()) {
-            // It would fail, but stay on every disk.
+            // A malformed transaction is refused here. In a block it would only fail, but every node would have to
+            // store it.
             return invalid;
         }
         try {

@@ -119,7 +119,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
             });
         } catch (RejectedException e) {
             if (!ChainFailures.MODULE_ERROR.matches(e.failure())) {
-                // No result shows this failure.
+                // beginBlock has no transaction result that could show this failure, so it is reported to the log.
                 errors.onException(schema.name(), "beginBlock", e);
             }
             return false;

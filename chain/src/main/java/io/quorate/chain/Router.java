@@ -138,7 +138,8 @@ final class Router implements ModuleChecks {
             }
             case SubmitEvidence.MODULE -> {
                 if (!alone) {
-                    // Evidence has limits of its own, which other operations must not share.
+                    // Evidence may exceed the usual limits of a transaction, so it must be alone: other operations
+                    // must not benefit from that.
                     throw ChainFailures.EVIDENCE_NOT_ALONE.reject();
                 }
                 SubmitEvidence call = SubmitEvidence.decode(operation.getCall());

@@ -26,7 +26,7 @@ public final class LoadedChain {
         try {
             this.genesisBlock = GenesisBlock.of(genesis, create(votes, ModuleErrors.IGNORE));
         } catch (IllegalArgumentException e) {
-            // It may quote the exception of a module.
+            // The message may quote a module's exception, which can span several lines. It is reduced to one line.
             throw new IllegalArgumentException(String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
         } catch (Error e) {
             throw new IllegalArgumentException("a module failed to initialize: " + ModuleJar.explain(e), e);

@@ -98,7 +98,8 @@ public final class OwnerRequests {
         Governance.require(count >= 1 && count <= MAX_ACTIONS, "an owner request has 1 to " + MAX_ACTIONS + " actions");
         for (int at = 0; at < count; at++) {
             OwnerAction action = request.getActions(at);
-            // After either, the key that signed may no longer be the owner key.
+            // An approval or a change of owner can replace the key that signed this request, so no action may follow
+            // either of them.
             Governance.require(
                     !action.hasApprove() || count == 1, "an approval must be the only action of its request");
             Governance.require(

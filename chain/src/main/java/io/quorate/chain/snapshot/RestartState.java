@@ -111,11 +111,12 @@ public final class RestartState {
     private static boolean isInherited(Space space) {
         return switch (space) {
             case TABLE, TABLE_INDEX -> true;
-            // Without these, the new chain would prove the absence of a transaction whose effect it has.
+            // The record of executed transactions is inherited. Otherwise the new chain could prove that a transaction
+            // never executed, although its state contains that transaction's effect.
             case EXECUTED, WINDOW, WINDOW_BOUNDS -> true;
             // With its old stake, a validator that was left out could join again unasked.
             case ACTIVATION, ACTIVATION_BOUNDS, CONSENSUS_KEY, STAKE_TOTALS, VALIDATOR -> false;
-            // These name epochs, and the new chain counts its own.
+            // These entries refer to epochs of the old chain, and the new chain numbers its epochs from the beginning.
             case COLLUDERS, EPOCH, EPOCH_BOUNDS, EQUIVOCATORS, INVALID_PROPOSERS, MEMBERS, PRODUCTION, SLASH -> false;
             // These are derived.
             case KNOWN_TRANSACTION, STAKE_ORDER, TREE_PAGE -> false;

@@ -47,7 +47,8 @@ public final class MemberStake {
         }
         long difference =
                 stake.units() - known.map(account -> account.stake().units()).orElse(0L);
-        // A later set may hold a raised power beside one whose lowering still waits in the queue.
+        // One validator's power may already be raised while the lowering of another's still waits in the queue. A
+        // later set can thus exceed the total stake, so the limit leaves room for the current set's power too.
         long headroom = VotingPower.LIMIT - context.block().validators().total().units();
         if (difference > 0 && StakeTotals.of(state).stake().units() + difference > headroom) {
             throw StakingFailures.STAKE_LIMIT.reject();

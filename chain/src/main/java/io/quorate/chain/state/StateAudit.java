@@ -114,9 +114,11 @@ public final class StateAudit {
         }
         Page page = Page.fromUntrustedBytes(value);
         require(expected.equals(Optional.of(page.hash())), key);
-        // Otherwise a leaf could be shown as a page of its own, which has the same hash but changes in another way.
+        // A page below the root must have more than a single leaf. Such a page would have the same hash as the leaf
+        // itself, but later writes would change it differently, and this node's state root would diverge.
         require(depth == 0 || page.singleLeaf(Page.ROOT).isEmpty(), key);
-        // A leaf without a neighbour has the same hash in the neighbour's slot.
+        // A leaf that has no sibling gives the same hash in the sibling's slot, so the hash alone does not prove its
+        // position.
         require(page.hasLeavesInPlace(depth), key);
         return page.entries();
     }

@@ -23,7 +23,7 @@ final class TokenSource implements Supplier<Optional<String>> {
     /** @throws OperatorException if the file has no token now */
     static TokenSource of(Path file) {
         if (Files.notExists(file) && file.toString().matches("[0-9a-f]{64}")) {
-            // The usual message would repeat it.
+            // The argument looks like a token. The usual message about a missing file would print that secret.
             throw OperatorException.usage("--rpc-token-file takes the path of a file, not the token itself");
         }
         return new TokenSource(file, Optional.of(TokenFile.read(file)));

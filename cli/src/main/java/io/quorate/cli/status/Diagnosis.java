@@ -86,7 +86,7 @@ record Diagnosis(Health health, Validators set) {
     }
 
     private boolean isLeftBehind() {
-        // The node omits the remedy if a fault of its signing comes first.
+        // If the node also cannot sign, it reports that fault instead and omits the remedy for being left behind.
         return is(Progress.LEFT_BEHIND) && health.remedy().isPresent();
     }
 
@@ -277,13 +277,14 @@ record Diagnosis(Health health, Validators set) {
                     "reason      " + health.reason().orElseThrow());
         }
         if (isLeftBehind()) {
-            // All else that the node knows is about an old validator set.
+            // Everything else that this node reports concerns an old validator set, and would mislead.
             return List.of(
                     "This node cannot catch up by block sync, so the state of the chain is unknown.",
                     "reason      " + health.reason().orElse(""));
         }
         if (isCatchingUp()) {
-            // Here too: the validators may have other keys by now.
+            // A node that is catching up knows only an old validator set, whose keys may have changed, so nothing is
+            // said about the validators.
             return List.of("This node is catching up: it is at height " + health.finalizedHeight()
                     + (health.syncTarget().isPresent()
                             ? " of " + health.syncTarget().orElseThrow()

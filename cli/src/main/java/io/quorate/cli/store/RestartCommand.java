@@ -104,7 +104,8 @@ public record RestartCommand(Terminal terminal) {
         }
         SnapshotVerifier verifier = source.verifier();
         List<Genesis.Member> members = new ArrayList<>(added.founders(Chains.votes(verifier.genesis())));
-        // Beside the result, since the system's temporary directory may be too small for a state.
+        // The scratch directory is created next to the output file, because the system's temporary directory may be
+        // too small for the state.
         Path scratch = FileErrors.explain(
                 "cannot write " + out,
                 () -> Files.createTempDirectory(out.toAbsolutePath().resolveSibling(""), "restarting-"));

@@ -142,7 +142,8 @@ public record Decision(
     private boolean canHaveResult() {
         long outstanding = Math.subtractExact(rules.electors().weight(), count.weight());
         return switch (rules.quorum()) {
-            // Of groups the record does not tell: see DecisionWriter.settled.
+            // For a quorum of groups, this record lacks the votes of each group. DecisionWriter.settled decides that
+            // case.
             case PLURALITY, GROUPS -> true;
             case MAJORITY, SUPERMAJORITY -> Math.addExact(leadingWeight(), outstanding) >= rules.required();
         };

@@ -55,7 +55,8 @@ record GroupVotes(List<Group> groups) {
     /** Whether the outstanding votes could still make some value win. */
     boolean canHaveResult(Rules.Groups rule) {
         int byAnyValue = 0;
-        // Further groups that count for a value only because of the votes that it has.
+        // For each value, the number of additional groups that can still support it, but only because they already
+        // have votes for it.
         SortedMap<Hash, Integer> further = new TreeMap<>();
         for (Group group : groups) {
             if (group.left >= rule.perGroup()) {

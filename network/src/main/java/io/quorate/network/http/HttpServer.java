@@ -90,7 +90,8 @@ public final class HttpServer implements AutoCloseable {
         this.limits = limits;
         this.slots = tree.capacity(port.connections, Limit.ofCallers(limits.connections()));
         this.sockets = new SocketConnection.Shared(tree);
-        // Buffers cannot be evicted, so one network must not get all of the public's.
+        // Buffers cannot be taken back from a connection, so one network may hold at most half of them and leaves the
+        // rest to other callers.
         long bytes = limits.totalBufferedBytes();
         this.buffers = tree.capacity(port.buffers, Limit.ofCallers(bytes).and(Level.NETWORK, bytes - bytes / 2));
         this.service = service;

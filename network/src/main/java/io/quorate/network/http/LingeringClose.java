@@ -56,7 +56,8 @@ final class LingeringClose extends ChannelDuplexHandler {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         context.channel().config().setOption(ChannelOption.SO_LINGER, 0);
-        // Else Netty would reset the connection of a caller that only ends its output.
+        // Without this option, Netty would reset the connection of a caller that has only shut down its output and
+        // still reads.
         context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
 
@@ -98,7 +99,8 @@ final class LingeringClose extends ChannelDuplexHandler {
             lingering = true;
             onEnded.run();
             channel.shutdownOutput();
-            // Later, as after a plain close: a handler may be in the middle of a read.
+            // The event is fired in a later task, as after a plain close, because a handler may be in the middle of a
+            // read.
             context.executor().execute(context::fireChannelInactive);
             Future<?> reset =
                     context.executor().schedule(() -> context.close(), linger.toMillis(), TimeUnit.MILLISECONDS);

@@ -202,7 +202,8 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         if (written.isStalled(queued.get() > 0)) {
             queued.evict();
         }
-        // While its calls wait, the rest of a message cannot arrive. A pause for its debt is the client's own doing.
+        // While the client is at its limit of calls in flight, the node stops reading, so an unfinished message is not
+        // the client's fault. A pause because the client exceeded its share does count against it.
         boolean unfinished = inFlight < limits.inFlight() && (unframed > 0 || fragments.size() > 0);
         if (received.isStalled(unfinished)) {
             close(

@@ -133,7 +133,8 @@ public final class Capacity {
     private static Optional<Lease> victim(Usage full, Lease asking) {
         Usage largest = full;
         while (!largest.children.isEmpty()) {
-            // Of equal siblings the oldest gives way, and the one that asks last: a newcomer always gets a first slot.
+            // Among siblings with equal usage, the oldest is evicted, and the requesting scope only as a last resort.
+            // A new scope therefore always gets its first slot.
             largest = largest.children.values().stream()
                     .max(Comparator.<Usage>comparingLong(child -> child.amount)
                             .thenComparing(child -> !asking.scope.path().contains(child.scope)))

@@ -95,7 +95,8 @@ final class FairQueue<T> {
                 child.spent = Math.max(child.spent, from.virtualTime) + cost;
                 from.virtualTime += cost / waiting.size();
                 from.size--;
-                // An idle child stays while it is ahead, or it could send its expensive items one at a time.
+                // An idle child is remembered while it has used more than its share. Otherwise it could escape its
+                // debt by sending expensive items one at a time.
                 from.children
                         .values()
                         .removeIf(each -> each.size == 0 && (from.size == 0 || each.spent <= from.virtualTime));

@@ -247,7 +247,8 @@ final class Dialer {
                         .filter(target -> target.dialling && target.takesSlot)
                         .count();
         fullRanges = peerTable.fullRanges();
-        // Each new record causes a tick. So ticks limit neither the dials, nor how often the whole book is read.
+        // Every new peer record triggers a tick, so the rate of ticks bounds neither the dials nor the scans of the
+        // address book. This check bounds both.
         if (now - candidatesDialled < config.times().initialBackoff().toNanos() / 2) {
             dialsPending = true;
             return;
@@ -377,7 +378,8 @@ final class Dialer {
                 target.notBefore = now + delay(peer, target.failures++);
                 book.failed(peer);
             }
-            // Not as often as a validator is dialled otherwise: all followers of an open node learn its address.
+            // A peer that has refused this node is retried at the ordinary rate, even if it is a validator. Every
+            // follower of an open node learns the validators' addresses, and would otherwise keep dialling them.
             case NOT_ADMITTED -> target.notBefore = now + jittered(backOff(config.times(), target.failures++, false));
             case INCOMPATIBLE -> {
                 target.failures++;

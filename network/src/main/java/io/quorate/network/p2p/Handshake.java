@@ -148,7 +148,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         remote = peer;
-        // Only the operator's bans apply yet. The hello may show that the peer is a validator, which no fault bans.
+        // At this point only bans by the operator apply. The peer's hello may still show that it is a validator, and
+        // validators are never banned for faults.
         Optional<ConnectionRefusal> ban = ban(peer, true);
         if (ban.isPresent()) {
             refuse(ctx, ban.get());

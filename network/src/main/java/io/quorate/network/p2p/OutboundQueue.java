@@ -161,7 +161,8 @@ final class OutboundQueue {
     /** Whether a message needs no lease. What is free is not shared out, so each connection adds to it. */
     private boolean isFree(QueueLane lane, ResourceScope peer, long queued, int size) {
         if (peer.isReserved() && !peer.isValidator()) {
-            // A member can open many such connections, and it has a share of its own to lease from.
+            // A member can open many connections for its other nodes, so each gets only a small free amount. Beyond
+            // that, it leases from the member's own share.
             return queued + size <= MEMBER_FREE_BYTES;
         }
         // A peer that reads gets one message at a time even while others hold all memory.

@@ -340,8 +340,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         successor = other;
         channel.eventLoop().execute(() -> {
             drain();
-            // After a restart of the peer nobody reads this connection. If a process does, it shares its node key with
-            // another.
+            // If the peer has restarted, nobody reads the refusal on this old connection. If a different process does
+            // read it, then two processes share one node key, and the refusal says so.
             boolean sameProcess = other.hello().instance() == hello().instance();
             ConnectionRefusal duplicate =
                     sameProcess ? ConnectionRefusal.of(ConnectionRefusal.Cause.DUPLICATE) : other.nodeKeyInUse();
@@ -465,7 +465,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) {
         if (!environment.peerTable().isConnected(id)) {
-            // The memory of its messages would never be released.
+            // The peer already counts as disconnected, so nothing would ever release the memory of further messages
+            // from it.
             disconnect("the connection that replaced this one has ended");
         }
         if (closing) {

@@ -208,7 +208,8 @@ final class PeerTable {
         if (decide(peer, hello) instanceof AdmissionDecision.Denied refused) {
             return Optional.of(ConnectionRefusal.of(refused.cause()));
         }
-        // A cloned machine must not cut off its original, which could then not tell it that the key is in use.
+        // A second process with the same node key, such as a cloned machine, must not replace the live connection of
+        // the original. The original could then not tell it that the key is in use.
         return refusalBySlots(peer, inbound, hello, remote)
                 .or(() -> find(peer)
                         .filter(existing -> hello.instance() != existing.hello().instance() && existing.isAlive())

@@ -142,7 +142,8 @@ public final class Daemon {
         main.interrupt();
         try {
             boolean starting = !running.isStarted();
-            // Parts of the start cannot be interrupted. No caller waits yet, and the files are safe at any time.
+            // Some steps of the start cannot be interrupted. Halting in the middle of them is safe, because no client
+            // is being served yet and the files survive a kill at any time.
             if (stopped.await(STOP_SECONDS, TimeUnit.SECONDS) || starting) {
                 // A requested stop is a success, but Java would exit with the signal's number.
                 Runtime.getRuntime().halt(status.get());

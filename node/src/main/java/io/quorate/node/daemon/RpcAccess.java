@@ -55,7 +55,8 @@ final class RpcAccess implements AutoCloseable {
                 Set.copyOf(rpc.origins()),
                 tokens,
                 rpc.isPublic() || isLocalDevelopment(),
-                // A proxy's callers arrive over the loopback, and it need not say so.
+                // Behind a proxy, remote callers also arrive from the loopback address, and the proxy may add no
+                // header that shows it. Loopback callers are then not trusted.
                 config.genesis().development() && !rpc.behindProxy(),
                 tls.map(files -> files));
     }

@@ -115,7 +115,8 @@ final class StoreOpener implements AutoCloseable {
 
     private void installSealed() {
         staging.sealed().ifPresent(snapshot -> {
-            // The replica kept running after the seal. What it has reported as final must not be rolled back.
+            // The replica kept running after the snapshot was sealed, and may have passed it. Installing it then would
+            // roll back blocks that were already reported as final.
             if (snapshot.isAfter(height())) {
                 close();
                 staging.install();

@@ -325,7 +325,8 @@ public final class SignerServer implements AutoCloseable {
             waiting.remove(this);
             if (reachedService) {
                 SigningService.Client caller = client.orElseThrow();
-                // After its calls, so that the next node gets every vote that this one has asked for.
+                // The disconnection is queued behind this node's calls, so that the next node receives every vote that
+                // this one has asked for.
                 worker.execute(() -> service.disconnected(caller));
                 if (served) {
                     monitor.closed(caller.node());

@@ -108,7 +108,8 @@ public final class SnapshotService implements AutoCloseable {
         this.config = setup.config();
         this.network = network;
         long bytes = 2L * SnapshotMessage.MAX_BYTES;
-        // Whoever asks without end must not keep out the parts that another member serves.
+        // Each member has its own share of this queue, so that one that floods the node with requests cannot keep out
+        // the snapshot parts that another serves.
         this.queue = network.limits()
                 .capacity(
                         Resource.SNAPSHOT_QUEUE,

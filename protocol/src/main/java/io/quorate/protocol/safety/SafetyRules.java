@@ -122,7 +122,8 @@ public final class SafetyRules {
     }
 
     private List<Subject> ofRound(Round round) {
-        // A nullify is not the least subject of its round, but every subject of a round lies between two rounds.
+        // The map is sorted by round first, but there is no least subject of a round to search for. So this scans
+        // downwards until it has passed the round.
         List<Subject> subjects = new ArrayList<>();
         for (Subject subject : signed.descendingKeySet()) {
             if (round.isAfter(subject.round())) {

@@ -107,12 +107,14 @@ final class OfferRound {
                 .orElseGet(() -> new Candidate(offer, from, List.of(), false));
         boolean anchored = before.anchored() || anchor.proves(reply, offer, verifier);
         if (!anchored && !verifier.beginsAtGenesis(offer.path())) {
-            // Anybody could have made it. It is no fault, though: the peer may lack the epochs since the anchor.
+            // An offer that follows neither from genesis nor from the trusted block proves nothing, and is ignored. It
+            // is not a fault, because an honest peer may lack the epochs since that block.
             return;
         }
         candidates.removeIf(known -> known.offer().header().equals(offer.header()));
-        // One changed set bars all offers: a fork by former validators would show the set as unchanged.
-        // Such a fork can claim any time, so only a proven block corrects this node's clock.
+        // If one offer shows that the validator set has changed since a trusted block that is too old, all offers are
+        // refused, because former validators could forge an offer in which the set is unchanged. A forged offer can
+        // also claim any time, so only a block that is proven from the trusted block may advance the time used here.
         expired |= anchor.hasExpired(
                 offer.set(), anchored ? BlockTime.max(now, offer.header().time()) : now);
         // The epoch's first block in an offer can be checked only against the whole state, so known authors come first.
@@ -228,7 +230,8 @@ final class OfferRound {
     boolean confirmsMissing(Height block, Candidate candidate, Predicate<PublicKey> own) {
         // network.md, Left behind
         ValidatorSet set = setOf(candidate);
-        // Validators that are no further prove nothing: a Byzantine one may be withholding the block's finalization.
+        // A validator that merely has not reached the block does not show that it is pruned: a Byzantine validator may
+        // be withholding the block's finalization.
         List<PeerId> lacking = replied((peer, blocks) -> blocks.oldest().isAfter(block)
                 || (block.isAfter(blocks.head()) && peers.indexIn(set, peer).isEmpty()));
         List<PeerId> known =

@@ -53,7 +53,8 @@ public final class Retention {
             return Optional.empty();
         }
         Height below = new Height(Math.min(limit, oldest + 2L * minSurplus));
-        // Anybody can cause many blocks during a validator's short outage. That must not cost it its history.
+        // Anybody can make the chain grow quickly during a short outage of a validator. Recent blocks are kept by
+        // their age too, so that the validator can still catch up without a snapshot.
         if (demand.validatorLagging() && !demand.diskLow() && isRecent(below)) {
             return Optional.empty();
         }

@@ -29,8 +29,9 @@ public final class SnapshotPolicy {
         this.store = store;
         this.interval = interval;
         this.spacingMillis = spacing.toMillis();
-        // The last process's snapshots are gone, and a halted chain brings no new one. Nobody can follow a restarted
-        // chain from its genesis file alone.
+        // A snapshot is due at once in two cases. After a start, those of the previous process are gone, and a halted
+        // chain would never trigger a new one. And on a restarted chain, a new node cannot begin from the genesis file
+        // alone.
         this.due = genesis.restart().isPresent()
                 || store.head()
                         .filter(head -> head.block().height().number() >= interval)

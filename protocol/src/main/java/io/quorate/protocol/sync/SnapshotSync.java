@@ -212,7 +212,8 @@ public final class SnapshotSync implements AutoCloseable {
             case KEEP_ONCE_SYNCED -> joining;
             case DISCARD -> true;
         };
-        // Trust comes first: nobody is advised to give up an archive for a snapshot that is not proven.
+        // Trust is checked first, so that an operator is never advised to discard an archive for a snapshot that is
+        // not proven.
         return over.trustObstacle(candidate)
                 .or(() -> config.haltHeight()
                         .filter(candidate.height()::isAfter)
@@ -232,7 +233,8 @@ public final class SnapshotSync implements AutoCloseable {
             if (problem.isEmpty()) {
                 finish(new SyncStatus.Restored(candidate.height()));
             } else {
-                // The state stays, for the offer of another peer.
+                // Only this peer's offer is rejected. The downloaded state is kept, because another peer's offer may
+                // still prove it.
                 peers.reject(
                         candidate.author(),
                         PeerFault.INVALID_CERTIFICATE,

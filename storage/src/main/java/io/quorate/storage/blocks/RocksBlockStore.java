@@ -319,7 +319,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         BlockHeader header = proof.header();
         try (Database.Changes changes = database.new Changes()) {
             changes.put(Column.EPOCHS, Records.proofKey(header.epoch()), StoredForms.encodeSteps(List.of(proof)));
-            // Peers that catch up get it with the block.
+            // The proof also replaces the block's certificate, so that peers that catch up receive it with the block.
             changes.put(Column.CERTIFICATES, Records.key(header.height()), StoredForms.encode(proof.certificate()));
             pendingWrite.run(WRITE_TARGET, changes::write);
         }
@@ -531,14 +531,15 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public void reclaimSpace() {
         boolean prunesIndex = oldest.isAfter(indexPruned);
         if (prunesIndex) {
-            // Before the wait for open views, which hold these entries too.
+            // The index is pruned before waiting for open views to close, because those views hold on to its entries
+            // too.
             pruneIndex();
             indexPruned = oldest;
         }
         Removed removed = unreclaimed.orElseGet(() -> new Removed(oldest, database.whenViewsClosed()));
         if (removed.unreferenced().getAsBoolean()) {
             if (!prunesIndex) {
-                // Otherwise pruning the index has just written a checkpoint.
+                // No checkpoint is needed if the index was pruned above, because pruning it has just written one.
                 recent.checkpoint();
             }
             reclaim(removed.below());
@@ -582,7 +583,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     /** Drops the expired transactions of pruned blocks. The others still protect against replays. */
     private void pruneIndex() {
-        // Read first: the checkpoint makes this block durable, so what has expired by its time never executes again.
+        // The head's time is read before the checkpoint, which makes that block durable. A transaction that has
+        // expired by this time can then never execute again, even after a power loss.
         BlockTime now = head.map(last -> last.block().header().time()).orElse(BlockTime.EPOCH);
         recent.checkpoint();
         // The index is ordered by id, so each block's transactions are spread over all of it.

@@ -42,7 +42,7 @@ public record StagingDirectory(BasePath base, ChainId chain, RocksLimits limits)
     @Override
     public void discard() {
         try {
-            // First, so that a half-deleted store is never installed.
+            // The seal is deleted first, so that a store that is half deleted at a crash is never installed.
             if (Files.deleteIfExists(in(base).resolve(BasePath.SEAL))) {
                 BasePath.syncNames(in(base));
             }

@@ -89,7 +89,8 @@ public final class StoreRestorer implements StagingStore {
                     || restorer.last(new byte[] {0}, new byte[] {-1}).isEmpty()) {
                 return restorer;
             }
-            // The end was interrupted, before the store was sealed.
+            // An earlier restoration was interrupted in its final step, before the store was sealed, so it begins
+            // again.
             restorer.close();
             staging.discard();
             return open(base, chain, limits);

@@ -171,7 +171,8 @@ public final class RecentState implements MerkleState, AutoCloseable {
         }
         // A layer is removed only after it is written, so no value is missed in between.
         Optional<byte[]> stored = database.get(Column.ofState(bytes), bytes);
-        // So the id and the sender of a transaction are read from the database once, at its admission.
+        // Caching the result means that a transaction's id and sender are read from the database only once, when it is
+        // admitted.
         long limit = layerBytes / CACHE_DIVISOR;
         seen.get(0).cacheRead(bytes, stored, Thread.currentThread().equals(committer) ? limit : limit / 2);
         return stored;
@@ -272,7 +273,8 @@ public final class RecentState implements MerkleState, AutoCloseable {
             await(before); // if that one failed, its log must stay
             write(full, last, lastRoot, reader);
             if (longLog) {
-                // Now the flush drops the truncated records. A later one would write those of the next checkpoint.
+                // A flush at this moment discards the truncated log records instead of writing them. A later flush
+                // would also write the records that the next checkpoint is going to truncate.
                 database.flushAsync(Column.RECENT);
             }
         });

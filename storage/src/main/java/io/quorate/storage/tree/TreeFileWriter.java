@@ -36,7 +36,8 @@ final class TreeFileWriter extends NodeRecords.Appender {
 
     @Override
     void write(byte[] bytes, int length) {
-        // With its own CRC appended, a record would hardly contribute to the file's.
+        // The record's own CRC is left out. A CRC over data followed by its CRC is nearly constant, so the file's
+        // checksum would not depend on the record's content.
         content.update(bytes, 0, length - Integer.BYTES);
         buffer.put(bytes, 0, length);
     }

@@ -269,7 +269,8 @@ public final class PeerBook {
                 .flatMap(peer -> entry(peer).record.addresses().stream())
                 .flatMap(address -> address.ipAddress().stream())
                 .collect(Collectors.toUnmodifiableSet());
-        // The new ones first: a former one needs a slot, and must not take that of a new one.
+        // Current validators are updated first. A former validator now needs an ordinary slot in the book, and must
+        // not evict a peer that has just become a validator.
         validators.values().forEach(this::updateSources);
         former.forEach(this::updateSources);
     }

@@ -97,8 +97,8 @@ final class OwnerRequestMethods {
                             "this node's key is not an active key of a member, so it cannot carry requests: use another node, of any member")
                     .asException();
         }
-        // An owner can use its sequence number elsewhere after the check below. The request then fails at the carrier's
-        // cost.
+        // After the check below, the owner can still use the same sequence number at another node. The request then
+        // fails, and this node's member pays for it, so requests of other members may spend only half of its budget.
         if (carrier.active()
                 .filter(key -> !key.member().getName().equals(request.getMember()))
                 .isPresent()) {

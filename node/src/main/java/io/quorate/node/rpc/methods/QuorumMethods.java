@@ -116,7 +116,7 @@ final class QuorumMethods {
                 BuildInfo.CURRENT.commit(),
                 reason.isEmpty(),
                 reason,
-                // A fault of the signing takes the place of the reason that this remedy is for.
+                // If the node cannot sign, the reason above reports that instead, and this remedy would not match it.
                 health.signing().isFault() ? Optional.empty() : health.remedy(),
                 health.notReady().isEmpty(),
                 progress == Progress.FINALIZING,

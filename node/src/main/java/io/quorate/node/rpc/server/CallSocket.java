@@ -38,7 +38,8 @@ record CallSocket(
 
     @Override
     public Listener opened(SocketPeer peer) {
-        // Half the queue, so that a single long response cannot exceed it and close the connection.
+        // A response may take at most half of the send queue, so that a single long one cannot overflow the queue and
+        // close the connection.
         Subscriber subscriber = feed.connect(peer, from, rights, limits.queueBytes() / 2);
         Runnable revoked = () -> peer.close(POLICY_VIOLATION, "the token was revoked");
         token.ifPresent(entry -> entry.watch(revoked));

@@ -157,7 +157,8 @@ public final class RpcServer implements AutoCloseable {
     /** The response to a body that was not run because the workers' queue is full. */
     static CompletableFuture<Optional<byte[]>> busy(JsonRpc rpc, byte[] body) {
         RpcError error = RpcError.of(ErrorCode.OVERLOADED, "the node is overloaded: retry later");
-        // Rejections are not workers, so they must be cheap: a batch of 200 bytes would get 100 errors.
+        // This response is built outside the worker pool, so it must be cheap. A batch is refused as a whole, since
+        // even one of 200 bytes could otherwise need 100 errors.
         return body.length <= SMALL_BODY_BYTES && body.length > 0 && body[0] == '{'
                 ? rpc.refuse(body, error)
                 : JsonRpc.refuseUnread(error);

@@ -121,7 +121,8 @@ public final class TransactionIntake implements Observer {
         Optional<Rejection> rejection = leftBehind.getAsBoolean()
                 ? Optional.of(LEFT_BEHIND)
                 : rejections.apply(transaction).or(() -> Optional.of(FULL).filter(any -> full.test(transaction)));
-        // Last, so that a transaction which has just become final is not refused for that.
+        // This is checked after the rejections. A transaction that became final just before those checks would be
+        // rejected as already executed.
         if (done.test(transaction.id())) {
             return Optional.of(CompletableFuture.completedFuture(Optional.empty()));
         }

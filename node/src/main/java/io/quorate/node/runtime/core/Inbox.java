@@ -93,7 +93,8 @@ public final class Inbox {
         ResourceScope sender = lane == Lane.PUBLIC ? connection : connection.parent();
         boolean room;
         synchronized (this) {
-            // A proposal behind its own sender's backlog says nothing about what others can cause.
+            // The metric measures how much other senders can delay a proposal, so a proposal that waits behind its own
+            // sender's backlog is not measured.
             boolean measured = lane == Lane.CONSENSUS && isProposal(input) && consensus.waiting(sender) == 0;
             Item item = new Item(input, taken, measured ? bulkTaken : NOT_MEASURED);
             room = switch (lane) {

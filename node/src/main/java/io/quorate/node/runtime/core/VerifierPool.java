@@ -112,8 +112,9 @@ public final class VerifierPool implements Observer, AutoCloseable {
                 Thread.currentThread().interrupt(); // the node stops
                 return;
             }
-            // Any other node may have nobody but the public to learn the chain from. Its threads are the limit.
-            // Pending transactions are charged one by one, since their signers may have to pay.
+            // Only a validator limits the time that it spends on verification here. A full node may have only public
+            // peers to learn the chain from, so the size of its thread pool is its only limit. Pending transactions
+            // are charged one by one elsewhere, because their signers may have to pay.
             if (isValidator.getAsBoolean() && !Ingress.readsState(received.message())) {
                 verifyTime.run(received.scope(), () -> verify(received, bytes));
             } else {
@@ -281,7 +282,8 @@ public final class VerifierPool implements Observer, AutoCloseable {
         if (received.isRepeated()) {
             repeated.increment();
         }
-        // The price is taken before the replica makes the transactions known.
+        // The price is computed before the message is queued, because it depends on which transactions are new, and
+        // the replica may soon record them as known.
         long price = lane == Inbox.Lane.PUBLIC ? price(received.message()) : 0;
         boolean queued = inbox.offer(scope, lane, received, received.isUrgent(), taken);
         if (queued && price > 0) {

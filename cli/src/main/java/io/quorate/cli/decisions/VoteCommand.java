@@ -22,8 +22,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "vote",
         header = "Cast an instance's vote on a decision.",
-        description = "%nThe first vote opens the decision, if the instance may write its topic. A name without a slash"
-                + " is your own member's. The node signs with the key it generated for the instance;"
+        description = "%nThe first vote opens the decision, if the instance may write its topic. An instance name"
+                + " without a slash is completed with your member's name. The node signs with the key it"
+                + " generated for the instance;"
                 + " use --key-file to sign locally.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate vote --instance sensor-1 --decision upgrade-7 --value yes"})

@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "token",
         header = "Create, list or revoke the RPC tokens of a running node.",
-        description = "These commands need the scope admin. The node's own user has it on the node's machine.",
+        description = "These commands need the scope admin. On the node's machine, the user that runs the node has"
+                + " that scope automatically.",
         footer = {
             "",
             "Examples:",

@@ -29,10 +29,11 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate member}: shows members, and makes the requests of an owner about its own member. */
 @Command(
         name = "member",
-        header = "Write a member file, show members, and manage the keys of your own.",
+        header = "Write a member file, show members, and manage your own member's keys.",
         synopsisSubcommandLabel = "COMMAND",
-        description =
-                "%nA change is a request that the member's owner key signs: at once with --owner-key, or offline with --out, sign and submit.%n",
+        description = "%nEach change is a request that the member's owner key signs. Pass --owner-key to sign and"
+                + " submit it at once. To keep the key offline, write the request with --out, then use member"
+                + " sign and member submit.%n",
         footer = {
             "",
             "Examples:",

@@ -35,8 +35,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "new",
         header = "Write a member file, with which an organisation founds or joins a chain.",
-        description = "%nUses the keys that exist, and generates the others. Each key signs the file, which holds no"
-                + " secret. Needs no network: run it where the owner key is kept, then move the base path to the"
+        description = "%nThe command uses the keys that already exist, and generates the missing ones. Each key"
+                + " signs the file, which holds no"
+                + " secret. Needs no network: run it where the owner key is kept, then move the base path to"
+                + " the"
                 + " node's machine.%n",
         sortOptions = false,
         footer = {

@@ -60,7 +60,8 @@ public final class ProposalCommand {
             name = "new",
             header = "Make a proposal, and approve it.",
             sortOptions = false,
-            description = "%nSeveral actions are applied all or none, in the order of the options below.%n",
+            description = "%nA proposal may have several actions. They are applied in the order of the options below,"
+                    + " and either all take effect or none does.%n",
             footer = {
                 "",
                 "Examples:",

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
         name = "sign",
         header = "Show and sign an owner request. Needs no network.",
         sortOptions = false,
-        description =
-                "%nThe words are made from the bytes that are signed. Without a key, the request is only shown.%n",
+        description = "%nThe description is decoded from the exact bytes that will be signed. Without a key, the"
+                + " command only shows the request.%n",
         footer = {
             "",
             "Example:",

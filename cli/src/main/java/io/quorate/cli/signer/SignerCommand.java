@@ -130,7 +130,8 @@ public final class SignerCommand {
     @Command(
             name = "prove-rotation",
             header = "Write a proof of possession for key rotate.",
-            description = "%nIf the signer holds the old key, that signs too.%n",
+            description = "%nA rotation needs the signatures of the new and the old key. If the signer also holds the"
+                    + " old key, the proof contains both.%n",
             footer = {
                 "",
                 "Example:",
@@ -225,9 +226,10 @@ public final class SignerCommand {
 
     @Command(
             name = "lower-floor",
-            header = "Sign again after a node has asked for rounds far ahead.",
-            description = "%nStop the signer first. Every epoch in which the key has signed is closed for good,"
-                    + " usually the current one too. So no conflicting vote becomes possible.%n",
+            header = "Lower the floor, the round up to which the signer refuses to sign.",
+            description = "%nUse this after a faulty node has raised the floor by asking for votes in future rounds."
+                    + " Stop the signer first. To rule out conflicting votes, the signer never signs again in an"
+                    + " epoch in which the key has signed, which usually includes the current one.%n",
             footer = {
                 "",
                 "Example:",
@@ -250,9 +252,11 @@ public final class SignerCommand {
     @Command(
             name = "resume",
             header = "Forget the votes of one round, at the risk of equivocation.",
-            description = "%nOnly for a chain that cannot leave this round without this validator. If anybody holds a"
-                    + " forgotten vote, the validator can be slashed and jailed for good. Stop the signer first, and"
-                    + " run quorate key protection resume --round at the node too.%n",
+            description =
+                    "%nUse this only if the chain cannot complete the round without this validator. If anybody holds a"
+                            + " forgotten vote, the validator can be slashed and jailed permanently. Stop the signer first,"
+                            + " and"
+                            + " run quorate key protection resume --round at the node too.%n",
             footer = {
                 "",
                 "Example:",

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         name = "inspect",
         header = "Serve read-only RPC from the data of a stopped or crashed node.",
         description = {
-            "Read-only commands work as with a running node: status, decision, kv get, receipt. /health"
+            "Read-only commands work as with a running node: status, decision show, kv get, receipt. /health"
                     + " returns 503.",
             "Nothing is verified: see quorate verify --base-path.",
             ""

@@ -83,9 +83,10 @@ public record RestartCommand(Terminal terminal) {
     @Command(
             name = "plan",
             header = "Write the genesis file of the new chain. No node is changed.",
-            description =
-                    "%nAll members stay, and so do the modules and, unless you replace them, the parameters in force. --member adds a validator."
-                            + " If its name is a member's, the file replaces that member's owner, operator and node keys. The same block and options produce the same file.%n",
+            description = "%nThe new chain keeps all members and modules, and the parameters in force unless you"
+                    + " replace them. --member adds a validator. If a member of that name exists, the file replaces"
+                    + " that member's owner, operator and node keys. The same block and options produce the same"
+                    + " file.%n",
             sortOptions = false,
             footer = {"", "Example:", PLAN})
     int plan(

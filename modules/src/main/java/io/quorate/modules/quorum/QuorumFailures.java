@@ -38,16 +38,16 @@ public final class QuorumFailures {
     public static final FailureReason DECISION_CLOSED =
             ALL.add("DECISION_CLOSED", 1, "the decision is closed and takes no more votes");
     public static final FailureReason ALREADY_OPENED =
-            ALL.add("ALREADY_OPENED", 0, "there is such a decision on this topic already");
+            ALL.add("ALREADY_OPENED", 0, "a decision with the same rules is already open on this topic");
     public static final FailureReason ALREADY_PRUNED = ALL.add("ALREADY_PRUNED", 0, "the decision was already pruned");
-    public static final FailureReason DEADLINE_PASSED =
-            ALL.add("DEADLINE_PASSED", 0, "the first deadline is not after the time of the block");
+    public static final FailureReason DEADLINE_PASSED = ALL.add(
+            "DEADLINE_PASSED", 0, "the deadline has already passed by the time of the block: choose a later one");
     public static final FailureReason DECISION_STILL_OPEN = ALL.add("TOO_EARLY", 0, "the decision is not closed yet");
     public static final FailureReason VOTES_RETAINED =
             ALL.add("TOO_EARLY", 1, "the votes are kept until block time {}");
     public static final FailureReason REVEAL_TOO_EARLY =
-            ALL.add("TOO_EARLY", 2, "votes are revealed from the deadline of commits on");
-    public static final FailureReason TOO_LATE = ALL.add("TOO_LATE", 0, "the deadline of commits has passed");
+            ALL.add("TOO_EARLY", 2, "a vote cannot be revealed before the commit deadline");
+    public static final FailureReason TOO_LATE = ALL.add("TOO_LATE", 0, "the commit deadline has passed");
     public static final FailureReason NO_WEIGHT =
             ALL.add("NO_WEIGHT", 0, "no elector has any weight: list one that has, or weigh the votes equally");
     public static final FailureReason SHARED_WEIGHT =
@@ -75,8 +75,8 @@ public final class QuorumFailures {
             ALL.add("STATE_QUOTA_EXCEEDED", 0, "a member may hold at most {} bytes of state");
 
     /** At admission only; it is not a validity rule for blocks. */
-    public static final FailureReason TOO_MANY_REVEALS =
-            ALL.add("TOO_MANY_REVEALS", 0, "it reveals votes on {} decisions, at most {} go into one transaction");
+    public static final FailureReason TOO_MANY_REVEALS = ALL.add(
+            "TOO_MANY_REVEALS", 0, "the transaction reveals votes on {} decisions, but the limit is {}: split it");
 
     private QuorumFailures() {}
 

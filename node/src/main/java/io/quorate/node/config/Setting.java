@@ -37,7 +37,7 @@ public record Setting<T>(
             "development-key",
             "alice|...|ferdie",
             SettingTypes.DEVELOPMENT_KEY,
-            "Public development keys for node and validator; on the command line, --alice and so on.");
+            "Use the publicly known keys of this development member. On the command line, write --alice and so on.");
     static final Setting<Boolean> VALIDATOR = flag("validator", "Run as a validator instead of a full node.");
     static final Setting<String> SIGNER = of(
             "signer",

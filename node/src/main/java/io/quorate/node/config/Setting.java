@@ -125,8 +125,8 @@ public record Setting<T>(
             "doppelganger-check",
             "",
             SettingTypes.FLAG,
-            "Before voting, check whether another node uses this consensus key. Default: on, except on "
-                    + "development chains.");
+            "Before voting, check whether another node uses this consensus key. A validator that is a quorum by itself "
+                    + "also waits for blocks that it may have missed. Default: on, except on development chains.");
     static final Setting<Integer> RPC_PORT =
             of("rpc-port", "PORT", SettingTypes.PORT, "9944", "The port of JSON-RPC and /health.");
     static final Setting<Boolean> RPC_EXTERNAL = flag(

@@ -94,9 +94,9 @@ public final class NodeMetrics implements AutoCloseable {
     final LabelledCounter skippedViews = labelled("consensus.skipped.views", "Nullified views, by leader", "leader");
     final LabelledCounter nullifiedViews = labelled(
                     "consensus.nullified.views",
-                    "Nullified views, by the reason for which this node gave them up: leader_time"
-                            + "out, view_timeout, invalid_proposal, proposal_rejected, leader_nullified, leader_ina"
-                            + "ctive, leader_clock_ahead, or other_validators if it had not",
+                    "Nullified views, by the reason for which this node gave them up: "
+                            + "leader_timeout, view_timeout, invalid_proposal, proposal_rejected, leader_nullified, "
+                            + "leader_inactive, leader_clock_ahead, or other_validators if it had not",
                     "reason")
             .startingAtZero(Arrays.stream(NullifyReason.values())
                     .map(NullifyReason::label)

@@ -152,7 +152,7 @@ public final class Consensus {
 
     /** Restores one of this replica's own votes from the journal. This must be called before {@link #start}. */
     public void restore(Vote vote) {
-        if (isOpen(vote.subject().round())) {
+        if (isInCurrentEpoch(vote.subject().round())) {
             recordOwn(epoch.view(vote.subject().view()), vote);
         }
     }
@@ -228,17 +228,21 @@ public final class Consensus {
     }
 
     /**
-     * Treats a vote of this replica's key as its own, although an earlier process or another node cast it. The replica
-     * then casts no vote that contradicts it.
+     * Treats votes of this replica's key as its own, although an earlier process or another node cast them. The replica
+     * then casts no vote that contradicts one of them.
      */
-    public void adopt(Vote vote) {
-        if (isOpen(vote.subject().round())) {
+    public void adopt(List<Vote> votes) {
+        List<Vote> current = votes.stream()
+                .filter(vote -> isInCurrentEpoch(vote.subject().round()))
+                .toList();
+        // Counting a vote can make this replica vote, so all are recorded before the first is counted.
+        for (Vote vote : current) {
             ViewState state = epoch.view(vote.subject().view());
             if (!state.own().containsKey(vote.subject().kind())) {
                 state.recordOwn(vote);
             }
-            count(vote);
         }
+        current.forEach(this::count);
         progress();
     }
 
@@ -272,7 +276,7 @@ public final class Consensus {
     public boolean onProposal(Verified<CheckedProposal> verified) {
         Proposal proposal = verified.value().proposal();
         View view = proposal.round().view();
-        if (!isOpen(proposal.round())) {
+        if (!isInCurrentEpoch(proposal.round())) {
             equivocations.onLateVote(proposal.vote());
             return false;
         }
@@ -298,7 +302,7 @@ public final class Consensus {
     /** Handles a verified vote. Returns whether it was new, so that the caller forwards it. */
     public boolean onVote(Verified<Vote> verified) {
         Vote vote = verified.value();
-        if (!isOpen(vote.subject().round())) {
+        if (!isInCurrentEpoch(vote.subject().round())) {
             equivocations.onLateVote(vote);
         }
         boolean counted = count(vote);
@@ -360,7 +364,7 @@ public final class Consensus {
      *
      * @param behind whether peers are known to have final blocks that this replica lacks
      */
-    public boolean isSurplus(Round round, BooleanSupplier behind) {
+    public boolean isTooFarAhead(Round round, BooleanSupplier behind) {
         long view = round.view().number();
         if (!round.epoch().equals(epoch.epoch())
                 || view - epoch.finalized().number() <= ConsensusConfig.WINDOW
@@ -379,7 +383,7 @@ public final class Consensus {
 
     /** Returns whether a round is near the current one, so that this replica may still sign in it. */
     public boolean isNear(Round round) {
-        return isOpen(round) && epoch.admits(round.view());
+        return isInCurrentEpoch(round) && epoch.admits(round.view());
     }
 
     /** Handles a verified certificate. Returns false if it is known or of no use. */
@@ -433,7 +437,7 @@ public final class Consensus {
      * author.
      */
     public boolean isHeartbeat(Vote vote) {
-        return isOpen(vote.subject().round())
+        return isInCurrentEpoch(vote.subject().round())
                 && epoch.admits(vote.subject().view())
                 && activity.isHeartbeatDue(vote.validator(), vote.subject().view());
     }
@@ -728,7 +732,7 @@ public final class Consensus {
      */
     private boolean count(Vote vote) {
         Subject subject = vote.subject();
-        if (!isOpen(subject.round()) || !epoch.admits(subject.view())) {
+        if (!isInCurrentEpoch(subject.round()) || !epoch.admits(subject.view())) {
             return false;
         }
         ViewState state = epoch.view(subject.view());
@@ -897,7 +901,7 @@ public final class Consensus {
         }
     }
 
-    private boolean isOpen(Round round) {
+    private boolean isInCurrentEpoch(Round round) {
         return round.epoch().equals(epoch.epoch());
     }
 

@@ -118,7 +118,7 @@ final class MessageVerifier {
 
     /**
      * Returns whether a vote is of this replica's own key. Such a vote is always verified, because the journal may lack
-     * it: see consensus.md, Persist before send.
+     * it: see consensus.md, Before the first vote of a process.
      */
     private boolean isOwn(Vote vote, EpochSets sets) {
         return sets.get(vote.subject().round().epoch())

@@ -83,14 +83,16 @@ final class KeyGuard {
         this.outbox = outbox;
         this.effects = effects;
         this.consensus = consensus;
-        this.startup = new StartupGuard(config.doppelgangerCheck(), config.resumed());
+        this.startup = new StartupGuard(config.doppelgangerCheck(), config.signsAtOnce());
         this.histories = new HistoryRelay(peers, outbox);
     }
 
-    /** Restores from the journal that another node signed with this key in an epoch. */
+    /** Restores from the journal that another node signed with this key in an epoch, unless that epoch is over. */
     void restoreSilence(Epoch epoch) {
-        effects.restoreSilence(epoch);
-        startup.silence(epoch, SigningChange.Reason.SILENCE_RESTORED);
+        if (!consensus.state().round().epoch().isAfter(epoch)) {
+            effects.restoreSilence(epoch);
+            startup.silence(epoch, SigningChange.Reason.SILENCE_RESTORED);
+        }
     }
 
     /**
@@ -175,12 +177,28 @@ final class KeyGuard {
                 .map(vote -> new Vote(vote.subject(), consensus.state().self().orElseThrow(), vote.signature()))
                 .toList();
         stored.removeIf(vote -> consensus.isNear(vote.subject().round()));
-        for (Vote vote : near) {
+        adopt(near).forEach(this::resend);
+    }
+
+    /**
+     * Journals those of the given votes of this replica's key that the journal lacks, and returns them. Consensus gets
+     * them together, because one of them may make it cast a vote that another one forbids.
+     */
+    private List<Vote> adopt(List<Vote> votes) {
+        List<Vote> unknown = new ArrayList<>();
+        for (Vote vote : votes) {
             if (effects.adopt(vote)) {
-                consensus.adopt(vote);
-                outbox.broadcast(new Message.VoteMessage(vote));
+                unknown.add(vote);
             }
         }
+        if (!unknown.isEmpty()) {
+            consensus.adopt(unknown);
+        }
+        return unknown;
+    }
+
+    private void resend(Vote vote) {
+        outbox.broadcast(new Message.VoteMessage(vote));
     }
 
     /**
@@ -188,8 +206,7 @@ final class KeyGuard {
      * have cast it.
      */
     void onVote(Vote vote) {
-        if (isOwn(vote) && effects.adopt(vote)) {
-            consensus.adopt(vote);
+        if (isOwn(vote) && !adopt(List.of(vote)).isEmpty()) {
             startup.onUnknownVote();
             if (vote.subject().kind() != VoteKind.NULLIFY && !startup.isAsking()) {
                 if (unexplainedVotes.size() == MAX_UNEXPLAINED) {
@@ -279,15 +296,9 @@ final class KeyGuard {
                 silence(there.isAfter(here) ? there : here, "it answered this node's history request");
                 return;
             }
-            boolean hasNewVote = false;
-            for (Vote vote : answer.votes()) {
-                if (effects.adopt(vote)) {
-                    hasNewVote = true;
-                    consensus.adopt(vote);
-                    outbox.broadcast(new Message.VoteMessage(vote));
-                }
-            }
-            startup.onAnswer(answer, hasNewVote);
+            List<Vote> unknown = adopt(answer.votes());
+            unknown.forEach(this::resend);
+            startup.onAnswer(answer, !unknown.isEmpty());
             trySigning(now);
         }
     }

@@ -529,7 +529,7 @@ public final class Replica implements Ingress.Knowledge {
 
     private void onProposal(PeerId from, Verified<CheckedProposal> proposal) {
         Vote vote = proposal.value().proposal().vote();
-        if (isSurplus(vote)) {
+        if (isTooFarAhead(vote)) {
             return;
         }
         keyGuard.onVote(vote);
@@ -561,7 +561,7 @@ public final class Replica implements Ingress.Knowledge {
      * replica's own key.
      */
     private void onVote(PeerId from, Verified<Vote> vote) {
-        if (isSurplus(vote.value())) {
+        if (isTooFarAhead(vote.value())) {
             return;
         }
         keyGuard.onVote(vote.value());
@@ -670,7 +670,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void onUnsolicitedCertificate(PeerId from, Verified<Certificate> certificate) {
-        if (!isSurplus(certificate.value())) {
+        if (!isTooFarAhead(certificate.value())) {
             onCertificate(from, certificate);
         } else if (consensus.isNear(certificate.value().round())) {
             state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
@@ -681,22 +681,23 @@ public final class Replica implements Ingress.Knowledge {
      * Returns whether an unsolicited certificate is dropped because this replica is far behind. One finalization is
      * always kept, because the blocks that this replica lacks may have none of their own.
      */
-    private boolean isSurplus(Certificate certificate) {
+    private boolean isTooFarAhead(Certificate certificate) {
         return (certificate.kind() != VoteKind.FINALIZE || consensus.hasWaitingFinalization())
-                && isSurplus(certificate.round());
+                && isTooFarAhead(certificate.round());
     }
 
     /**
      * Returns whether a vote is dropped because this replica is far behind. A vote of its own key is kept in every
      * round in which it may still sign, so that it does not contradict that vote.
      */
-    private boolean isSurplus(Vote vote) {
+    private boolean isTooFarAhead(Vote vote) {
         Round round = vote.subject().round();
-        return isSurplus(round) && !(consensus.isNear(round) && state().self().equals(Optional.of(vote.validator())));
+        return isTooFarAhead(round)
+                && !(consensus.isNear(round) && state().self().equals(Optional.of(vote.validator())));
     }
 
-    private boolean isSurplus(Round round) {
-        return consensus.isSurplus(
+    private boolean isTooFarAhead(Round round) {
+        return consensus.isTooFarAhead(
                 round, () -> catchUp.target(head().height(), set()).isPresent());
     }
 
@@ -740,7 +741,7 @@ public final class Replica implements Ingress.Knowledge {
         finalization
                 .filter(certificate -> (next && certificate.value().kind() == VoteKind.FINALIZE)
                         || certificate.value().subject().block().equals(body.id())
-                        || !isSurplus(certificate.value()))
+                        || !isTooFarAhead(certificate.value()))
                 .ifPresent(certificate -> onCertificate(from, certificate));
         boolean named = fetcher.expects(body.id());
         if (named) {

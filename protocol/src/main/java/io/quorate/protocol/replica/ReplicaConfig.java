@@ -10,14 +10,14 @@ import java.util.Optional;
  * The configuration of a replica.
  *
  * @param doppelgangerCheck whether it listens for another node with its key before it signs; see {@link StartupGuard}
- * @param resumed whether it signs at once, without asking for its earlier votes. Only simulations set this
+ * @param signsAtOnce whether it signs at once, without asking for its earlier votes. Only simulations set this
  * @param haltHeight the replica halts once the block of this height is final; see {@link Halt}
  */
 public record ReplicaConfig(
         Genesis genesis,
         MempoolConfig mempool,
         boolean doppelgangerCheck,
-        boolean resumed,
+        boolean signsAtOnce,
         Optional<Height> haltHeight,
         BlockMemory blockMemory) {
     /** Creates a configuration without a doppelganger check and without a halt height. */
@@ -26,7 +26,7 @@ public record ReplicaConfig(
     }
 
     public ReplicaConfig withDoppelgangerCheck(boolean check) {
-        return new ReplicaConfig(genesis, mempool, check, resumed, haltHeight, blockMemory);
+        return new ReplicaConfig(genesis, mempool, check, signsAtOnce, haltHeight, blockMemory);
     }
 
     /** Returns this configuration for a replica that signs at once. */
@@ -36,11 +36,11 @@ public record ReplicaConfig(
 
     /** Returns this configuration with another halt height. */
     public ReplicaConfig haltingAt(Optional<Height> height) {
-        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, resumed, height, blockMemory);
+        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, signsAtOnce, height, blockMemory);
     }
 
     /** Returns this configuration with another limit for the blocks that are not final. */
     public ReplicaConfig withBlockMemory(BlockMemory memory) {
-        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, resumed, haltHeight, memory);
+        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, signsAtOnce, haltHeight, memory);
     }
 }

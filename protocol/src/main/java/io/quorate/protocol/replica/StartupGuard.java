@@ -30,12 +30,16 @@ import java.util.Optional;
  *     |
  *   AWAITING_REMAINING_ANSWERS   until all have answered, for at most 0, 2 or 10 s
  *     |
- *   DOPPELGANGER_CHECK           only if configured, and not on a new chain: two views, at most 10 or 30 s
+ *   DOPPELGANGER_CHECK           two views, or 10 or 30 s, counted again from each unknown vote of its key
  *     |
  *   SIGNING
  *
  *   SILENCED                     from any state, on proof of a doppelganger; AWAITING_QUORUM again in the next epoch
  * </pre>
+ *
+ * <p>{@code doppelganger-check = false} skips both {@code AWAITING_BLOCKS} and {@code DOPPELGANGER_CHECK}. The latter is
+ * also skipped on a new chain, and by a sole validator that has just waited for blocks. A validator with a remote signer
+ * is never silenced, because the signer keeps its nodes from contradicting each other.
  *
  * <p>The replica follows the chain meanwhile, so the validator set can change. The second and third state therefore fall
  * back to an earlier one when its condition no longer holds. Each waiting state has one method, which says what ends it.

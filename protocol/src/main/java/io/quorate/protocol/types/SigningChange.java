@@ -35,8 +35,12 @@ public record SigningChange(SigningState state, Reason reason, Optional<Duration
 
     /** The line for the log. */
     public String text() {
-        String wait = limit.map(time -> "; the wait ends after " + time.toSeconds() + " s"
-                        + (state == SigningState.AWAITING_BLOCKS ? " without a new block" : " at most"))
+        String condition = switch (state) {
+            case AWAITING_BLOCKS -> "without a new block";
+            case DOPPELGANGER_CHECK -> "without an unknown vote of its key, or earlier";
+            default -> "at most";
+        };
+        String wait = limit.map(time -> "; the wait ends after " + time.toSeconds() + " s " + condition)
                 .orElse(state == SigningState.AWAITING_QUORUM ? "; the wait has no time limit" : "");
         return "this validator " + state.text() + " (" + reason.text + ")" + wait;
     }

@@ -104,6 +104,22 @@ class StartupTest {
         assertThat(solo.cast()).containsOnly(notarizes(1, 0, block));
     }
 
+    /** The first vote of the answer completes a notarization, and the second forbids the finalize vote for it. */
+    @Test
+    void allVotesOfALateAnswerAreAdoptedBeforeTheReplicaVotesAgain() {
+        Solo solo = asking();
+        solo.answerHistory(other(solo, 1), Round.GENESIS).answerHistory(other(solo, 2), Round.GENESIS);
+        ticks(solo, 8);
+        assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+        solo.votes(notarizes(1, 0, block), other(solo, 1), other(solo, 2));
+
+        solo.answerHistory(other(solo, 3), Round.GENESIS, notarizes(1, 0, block), nullifies(1));
+
+        assertThat(solo.round()).isEqualTo(round(2));
+        assertThat(solo.cast()).containsExactly(notarizes(1, 0, block), nullifies(1));
+        assertThat(solo.refusals).isZero();
+    }
+
     /** A Byzantine validator must not put a vote into the journal, which would keep this validator from casting its own. */
     @Test
     void anAnswerWithAForgeryIsIgnoredAndItsSenderPenalized() {
@@ -351,6 +367,15 @@ class StartupTest {
         ask(solo, solo.self, Solo.peer(1), solo.clock.plus(Duration.ofMinutes(1)), Round.GENESIS);
 
         assertThat(solo.sent(Message.HistoryResponse.class)).isEmpty();
+    }
+
+    @Test
+    void theSilenceOfAnEarlierEpochIsNotRestored() {
+        Solo solo = new Solo(chain, 0);
+        solo.journal.append(new SigningJournal.Entry.Silenced(Round.GENESIS.epoch()));
+        solo.journal.sync();
+
+        assertThat(state(solo.start())).isEqualTo(SigningState.SIGNING);
     }
 
     @Test

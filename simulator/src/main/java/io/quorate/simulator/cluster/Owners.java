@@ -93,25 +93,16 @@ final class Owners {
                                 .equals(world.keys().member(node).name())))
                 .toList();
         // If nobody is missing, the approvers were no quorum in an earlier set. A repeated approval executes it.
-        // All members are read first, because a submission can make the node whose state this is lose its newest
-        // blocks.
-        Map<Integer, Member> approvers = new TreeMap<>();
         for (int node : missing.isEmpty() ? honest.subList(0, 1) : missing) {
-            approvers.put(node, find(state, node).orElseThrow());
-        }
-        approvers.forEach((node, member) -> {
             check.approves(node, Proposals.id(proposal));
-            request(member, node, OwnerAction.newBuilder().setApprove(proposal).build());
-        });
+            request(state, node, OwnerAction.newBuilder().setApprove(proposal).build());
+        }
         return false;
     }
 
     /** Sends the next request of a member's owner. */
     void request(ReadableState state, int node, OwnerAction action) {
-        request(find(state, node).orElseThrow(), node, action);
-    }
-
-    private void request(Member member, int node, OwnerAction action) {
+        Member member = find(state, node).orElseThrow();
         MemberKeys keys = world.keys().member(node);
         boolean replaced = !member.getOwner().equals(member.getAccount());
         SignedOwnerRequest request = sign(member, action, replaced ? keys.laterOwner() : keys.owner());

@@ -193,8 +193,7 @@ public enum PlantedBug {
             advise("protocol.replica.StartupGuard", "haveAllAnswered", PlantedAdvice.Yes.class)),
     REPORTED_VOTES_IGNORED(
             "a validator ignores its earlier votes that others send it",
-            leaveOut("protocol.replica.KeyGuard", "onResponse", "protocol.replica.ConsensusEffects", "adopt"),
-            leaveOut("protocol.replica.KeyGuard", "onVote", "protocol.replica.ConsensusEffects", "adopt")),
+            leaveOut("protocol.replica.KeyGuard", "adopt", "protocol.replica.ConsensusEffects", "adopt")),
     REPORTED_VOTES_NOT_JOURNALED(
             "a validator does not journal its earlier votes that others send it",
             leaveOut("protocol.replica.ConsensusEffects", "adopt", "protocol.port.SigningJournal", "append")),

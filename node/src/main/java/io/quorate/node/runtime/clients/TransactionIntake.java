@@ -74,7 +74,7 @@ public final class TransactionIntake implements Observer {
      * Creates the intake.
      *
      * @param full whether the backlog is full for a transaction
-     * @param refusals why a transaction is refused whatever its signature
+     * @param rejections why a transaction is refused whatever its signature
      * @param withheld why a validly signed transaction is refused; this may be slow
      * @param leftBehind whether the node cannot catch up with its peers
      * @param done whether a transaction is already final

@@ -35,6 +35,8 @@
     <excludedGroups>full,exhaustive</excludedGroups>
     <e2e.tests>FirstStepsTest</e2e.tests>
     <examples.skip>true</examples.skip>
+    <!-- The sweeps over receipts flip every so-manyth bit. -->
+    <receipt.stride>37</receipt.stride>
     <!-- The profile coverage puts its agent here. -->
     <argLine/>
     <junit.version>5.14.5</junit.version>
@@ -700,6 +702,7 @@
         <excludedGroups>exhaustive</excludedGroups>
         <e2e.tests>*Test</e2e.tests>
         <examples.skip>false</examples.skip>
+        <receipt.stride>1</receipt.stride>
       </properties>
     </profile>
     <profile>
@@ -709,6 +712,7 @@
         <excludedGroups/>
         <e2e.tests>*Test</e2e.tests>
         <examples.skip>false</examples.skip>
+        <receipt.stride>1</receipt.stride>
       </properties>
       <build>
         <pluginManagement>

@@ -40,6 +40,15 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <receipt.stride>${receipt.stride}</receipt.stride>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <!-- The profile release does this for every library. Here every build checks the Javadoc. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -111,6 +111,10 @@
             <!-- Otherwise every encrypted key of a test costs a full scrypt. The tests of crypto cover the real cost. -->
             <quorate.test.insecureKeyEncryption>true</quorate.test.insecureKeyEncryption>
           </systemPropertyVariables>
+          <environmentVariables>
+            <!-- A node writes its operator's token there, by default in the developer's home. -->
+            <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
+          </environmentVariables>
         </configuration>
       </plugin>
       <plugin>

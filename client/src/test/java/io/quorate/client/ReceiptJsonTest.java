@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 
 /** A receipt may be reformatted, but one with a flipped bit is refused. */
 class ReceiptJsonTest {
-    /** A sweep flips every so-manyth bit. It is odd, so that all positions in a byte occur. The profile exhaustive flips all. */
-    private static final int STRIDE = Integer.getInteger("sweep.stride", 37);
+    /** A sweep flips every so-manyth bit. It is odd, so that all positions in a byte occur. The full tier flips all. */
+    private static final int STRIDE = Integer.getInteger("receipt.stride", 37);
 
     private static final LedgerChain CHAIN = new LedgerChain();
     private static final OfflineVerifier VERIFIER = new OfflineVerifier(CHAIN.genesis);

@@ -11,7 +11,6 @@ import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,9 +96,10 @@ class ByzantineValidatorTest {
     }
 
     /** network.md, Defence: neither a rate, nor a repetition, nor an unrequested block is a fault. */
-    @Test
-    void aFloodingValidatorIsNotPenalizedAndFinalityContinues() throws Exception {
-        assertHarmless("flood+push+repeat+replay");
+    @ParameterizedTest
+    @ValueSource(strings = {"flood", "push+repeat+replay"})
+    void aFloodingValidatorIsNotPenalizedAndFinalityContinues(String attack) throws Exception {
+        assertHarmless(attack);
         assertZero("peer_faults_total");
     }
 
@@ -114,18 +114,16 @@ class ByzantineValidatorTest {
         dave = ByzantineNode.start(cluster, "dave", "occupy-verifiers");
         cluster.await("alice names dave", () -> diagnosis("alice").contains("flooding    dave sends"));
 
-        var writes = IntStream.range(0, WRITES_UNDER_ATTACK)
-                .mapToObj(number -> cluster.nodes().get(number % 3).write("key-" + number, "value"))
-                .toList();
-        for (var write : writes) {
-            cluster.succeed(write);
+        // Each write waits for the one before, so that it needs a block of its own under the attack.
+        for (int number = 0; number < WRITES_UNDER_ATTACK; number++) {
+            cluster.succeed(cluster.nodes().get(number % 3).write("key-" + number, "value"));
         }
 
         cluster.await("bob names dave", () -> diagnosis("bob").contains("flooding    dave sends"));
         cluster.await(
                 "the log names dave",
                 () -> log.lines().stream().anyMatch(line -> line.contains("validator dave floods this node")));
-        assertThat(diagnosis("charlie")).doesNotContain("flooding");
+        assertThat(diagnosis("charlie")).isNotBlank().doesNotContain("flooding");
     }
 
     private String diagnosis(String member) {

@@ -138,6 +138,7 @@ class ConsortiumTest {
         // It has no bootnodes, and finds the founders by the addresses in their member files.
         newcomer.start(bothVersions);
         await("the refusal of the unknown node", () -> logged("refused by the peer") > refusals);
+        assertThat(newcomer.height()).isZero();
 
         String proposed = at(quorum[0])
                 .follow(block("proposal new --admit")

@@ -15,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
 
 /** The dashboard in a real browser, on real nodes (monitor.md, Dashboard). */
 class DashboardBrowserTest {
@@ -35,8 +36,8 @@ class DashboardBrowserTest {
             cluster.start("bob", Map.of());
             cluster.start("charlie", Map.of());
             // Dave must stay in the set for an epoch, because the page shows only the votes that make a quorum, and the
-            // script
-            // waits for three. A penalty in the first epoch, which ends with the first block, would remove him at once.
+            // script waits for three. A penalty in the first epoch, which ends with the first block, would remove him
+            // at once.
             cluster.awaitBlocks(3);
             ByzantineNode dave = ByzantineNode.start(cluster, DAVE, "equivocate");
 
@@ -92,7 +93,7 @@ class DashboardBrowserTest {
         Path token = directory.resolve("token");
         OperatorTokens.useTestDirectory();
         Rpc node = new Rpc(TestPorts.free());
-        try (LogCapture log = new LogCapture("quorate", Level.INFO);
+        try (LogCapture log = new LogCapture(Logger.ROOT_LOGGER_NAME, Level.INFO);
                 InProcessCluster cluster = InProcessCluster.in(directory)
                         .developmentChain("dev")
                         .setting("rpc-port", String.valueOf(node.url().getPort()))

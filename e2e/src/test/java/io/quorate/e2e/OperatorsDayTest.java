@@ -61,6 +61,11 @@ class OperatorsDayTest {
             alice.client().awaitStatus("/ready", 200);
             alice.client().result("kv.put", Map.of("key", "last", "value", "words"));
             alice.client().result("node.snapshot", Map.of());
+            assertThat(alice.client()
+                            .result("node.prune", Map.of("keep", 1000))
+                            .get("removed")
+                            .asLong())
+                    .isZero();
             alice.process().kill();
 
             String base = cluster.basePath("alice").toString();

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs networks of four validators with post-quantum signatures. */
 class PostQuantumTest {
     private static final long SEED = 20251222;
-    private static final int FLIPS = 500;
+    private static final int FLIPS = 2_000;
 
     @TempDir
     private Path directory = Path.of("");
@@ -186,7 +186,7 @@ class PostQuantumTest {
         }
         // The seal would catch each change, but a forger can compute it. So other checks must come first.
         assertThat(checks).contains(Check.SIGNATURES, Check.SET);
-        assertThat(Collections.frequency(checks, Check.SEAL)).isLessThan(FLIPS / 25);
+        assertThat(Collections.frequency(checks, Check.SEAL)).isLessThan(FLIPS / 100);
     }
 
     private static String run(String... words) {

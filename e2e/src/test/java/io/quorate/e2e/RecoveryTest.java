@@ -135,7 +135,7 @@ class RecoveryTest {
     void twoSurvivorsAtDifferentHeightsRestartTheChain() throws Exception {
         one.succeed("instance register ann --prefix lunch");
         one.succeed("instance register ben");
-        one.succeed("decision open chair --secret --total-instances 1 --commits-until 10s --reveals-until 1h");
+        one.succeed("decision open chair --secret --total-instances 1 --commits-until 20s --reveals-until 1h");
         one.succeed("decision commit --instance ann --decision chair --value red --ballots ballots");
         one.succeed("receipt --key validator-1/colour --out before.json");
         two.close();

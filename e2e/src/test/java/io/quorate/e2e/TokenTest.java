@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
 
 /** Commands with tokens, against a node with its own TLS and against one behind nginx (rpc-access.md, Tokens). */
 @Timeout(600) // the gates have no timeout of their own, so one that retried would never end
@@ -31,7 +32,7 @@ class TokenTest {
     private final List<String> printed = new ArrayList<>();
 
     @AutoClose
-    private final LogCapture log = new LogCapture("quorate", Level.INFO);
+    private final LogCapture log = new LogCapture(Logger.ROOT_LOGGER_NAME, Level.INFO);
 
     /** Behind a proxy, even a node of a development chain trusts no address. */
     private InProcessCluster.Builder behindAProxy() throws IOException {

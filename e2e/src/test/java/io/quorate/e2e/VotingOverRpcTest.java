@@ -86,8 +86,8 @@ class VotingOverRpcTest {
         String printed = Walkthrough.follow(
                 new Document(Document.of("build/voting.md")
                         .text()
-                        .replace("--commits-until 45s", "--commits-until 20s")
-                        .replace("sleep 46", "sleep 20")),
+                        .replace("--commits-until 45s", "--commits-until 30s")
+                        .replace("sleep 46", "sleep 31")),
                 shell,
                 cluster.nodes());
 
@@ -216,11 +216,11 @@ class VotingOverRpcTest {
         String own = " --key-file " + file("own/keystore/own.json");
         succeeds("instance register owned" + own);
         succeeds("instance register tardy");
-        succeeds("decision open vault --secret --total-instances 1 --commits-until 10s --reveals-until 10m" + own);
+        succeeds("decision open vault --secret --total-instances 1 --commits-until 20s --reveals-until 10m" + own);
         String ballot = " --instance owned --decision vault" + own + " --ballots ";
         assertThat(succeeds("decision commit --value gold" + ballot + file("kept")))
                 .contains("commitment 1 on \"vault\"");
-        succeeds("decision open brief --secret --total-instances 2 --commits-until 10s --reveals-until 11s" + own);
+        succeeds("decision open brief --secret --total-instances 2 --commits-until 20s --reveals-until 21s" + own);
         String brief = " --instance owned --decision brief" + own + " --ballots " + file("briefs");
         succeeds("decision commit --value gold" + brief);
         scriptSucceeds("cp -rp kept forged; sed -i s/gold/lead/ forged/*");

@@ -109,7 +109,7 @@ class RestartCommandTest {
                             old, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5)))
                     .sign(DevelopmentKeys.BOB.operator().signer());
             assertThat(node.node().submit(pending).get())
-                    .hasValueSatisfying(refusal -> assertThat(refusal.message()).contains("chain"));
+                    .hasValueSatisfying(refusal -> assertThat(refusal.code()).isEqualTo("WRONG_CHAIN"));
         }
         succeed("verify --base-path @new --chain @last.json");
         assertThat(fail(apply)).contains("already contains blocks");

@@ -270,6 +270,7 @@ class GoldenAnswersTest {
         call("net.ban", "{'peer':'" + PEER + "','seconds':60}");
         call("node.snapshot", "[]");
         call("node.prune", "[1000]");
+        call("node.prune", "[999]");
         call("node.prune", "[7777]");
         call("node.prune", "[8888]");
         call("unsubscribe", "['1']");

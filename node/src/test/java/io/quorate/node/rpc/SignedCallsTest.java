@@ -144,6 +144,20 @@ class SignedCallsTest {
         }
     }
 
+    @Test
+    void eachVoteOfABatchCountsTowardsTheRateLimit() {
+        try (RpcHarness rpc = new RpcHarness(directory).withLedger()) {
+            rpc.result("system.register", "['a']");
+            String votes = IntStream.rangeClosed(0, 50)
+                    .mapToObj(i -> "{'instanceId':'a','decision':'d" + i + "','value':'v'}")
+                    .collect(Collectors.joining(",", "[[", "]]"));
+
+            assertThat(rpc.result("system.batch.process", votes).findValues("error"))
+                    .singleElement()
+                    .satisfies(error -> assertThat(error.get("code").intValue()).isEqualTo(-32004));
+        }
+    }
+
     /** rpc.md: {@code --votes-per-minute}. */
     @Test
     void theRateLimitOfVotesIsConfigurable() {

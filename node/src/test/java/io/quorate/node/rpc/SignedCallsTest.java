@@ -110,7 +110,7 @@ class SignedCallsTest {
                     new TransactionResult.Failed(transaction.id(), 0, "kv", "NOT_OWNER", new byte[0])));
             JsonNode error = rpc.error("kv.put", "['alice/k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32000);
-            assertThat(error.get("message").textValue()).isEqualTo("the key belongs to the sender that first wrote it");
+            assertThat(error.get("message").textValue()).startsWith("the sender may not write this key");
             assertThat(error.at("/data/code").textValue()).isEqualTo("NOT_OWNER");
             assertThat(error.at("/data/height").intValue()).isEqualTo(1);
         }

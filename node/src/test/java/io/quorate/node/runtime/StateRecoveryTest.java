@@ -50,10 +50,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store writes the ledger's state late, and its tree only at checkpoints. No crash may show that. */
+@Execution(ExecutionMode.CONCURRENT) // each test has its own store, and often waits for the disk
 class StateRecoveryTest {
     private static final int KEYS = 2_000;
     private static final int SECTOR = 512;
@@ -229,16 +232,22 @@ class StateRecoveryTest {
         }
     }
 
-    /** The keys at which a store differs from the one that never crashed, in value or proof. */
+    /**
+     * The keys at which a store's values differ from those of the one that never crashed. Fails if the trees differ. Verifying
+     * the whole tree reads every node once, which is much faster than a proof for each key.
+     */
     private List<StateKey> differences(BlockStore store) {
-        return Stream.concat(
+        List<StateKey> different = Stream.concat(
                         neverCrashed.keys().stream(), LongStream.range(0, KEYS).mapToObj(Space.TABLE::numbered))
                 .filter(key -> !store.state()
-                                .get(key)
-                                .map(Bytes::of)
-                                .equals(neverCrashed.state().get(key).map(Bytes::of))
-                        || !store.state().prove(key).equals(neverCrashed.state().prove(key)))
+                        .get(key)
+                        .map(Bytes::of)
+                        .equals(neverCrashed.state().get(key).map(Bytes::of)))
                 .toList();
+        assertThat(store.state().root()).isEqualTo(neverCrashed.state().root());
+        long leaves = store.state().readTree(StateTree::verify);
+        assertThat(leaves).isEqualTo(neverCrashed.state().<Long>readTree(StateTree::verify));
+        return different;
     }
 
     /** The content of the database's files, by name. */

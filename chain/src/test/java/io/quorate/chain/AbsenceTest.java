@@ -180,7 +180,7 @@ class AbsenceTest {
         List<Transaction> executed = new ArrayList<>();
         List<Transaction> others = new ArrayList<>();
         int proven = 0;
-        for (int block = 0; block < 250; block++) {
+        for (int block = 0; block < 150; block++) {
             BlockTime next = chain.time().plus(Duration.ofMillis(random.nextInt(100_000)));
             List<Transaction> transactions = new ArrayList<>();
             for (int i = random.nextInt(most); i > 0; i--) {

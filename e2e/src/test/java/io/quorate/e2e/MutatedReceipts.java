@@ -97,7 +97,7 @@ final class MutatedReceipts {
 
     private ObjectNode pick(List<ObjectNode> cases, boolean postQuantum) {
         List<ObjectNode> fitting = cases.stream()
-                .filter(vector -> vector.path("genesis").asText().equals("open") != postQuantum)
+                .filter(vector -> vector.path("genesis").asText().equals("basic") != postQuantum)
                 .toList();
         return fitting.get(random.nextInt(fitting.size()));
     }

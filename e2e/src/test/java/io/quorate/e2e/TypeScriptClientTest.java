@@ -2,13 +2,11 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.Approval;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.receipt.Check;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -20,8 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The second implementation of the formats, against the vectors, the Java verifier and real nodes. */
 class TypeScriptClientTest {
-    private static final Path CHAINS = Path.of("..", "config", "chains").toAbsolutePath();
-
     private static Shell shell;
 
     @AutoClose
@@ -74,10 +70,11 @@ class TypeScriptClientTest {
     @Test
     void aNodeExecutesTransactionsOfEachSchemeAndOfABrowser(@TempDir Path directory) throws Exception {
         Path chromium = Programs.require("chromium", "apt-get install --no-install-recommends chromium");
-        ObjectNode genesis =
-                (ObjectNode) Rpc.JSON.readTree(CHAINS.resolve("dev.json").toFile());
-        genesis.put("scheme", "ed25519,ml-dsa-65,ed25519+ml-dsa-65").put("maxBlockBytes", 8_000_000);
-        Path file = Files.writeString(directory.resolve("genesis.json"), genesis.toString());
+        // The early time lets the chain prove at once that an expired transaction has not executed.
+        Cli.succeed(
+                directory,
+                "genesis new --development 1 --scheme ed25519,ml-dsa-65,ed25519+ml-dsa-65 --time 2025-01-01T00:00:00Z --out DIR/genesis.json");
+        Path file = directory.resolve("genesis.json");
         try (InProcessCluster cluster =
                 InProcessCluster.in(directory).developmentChain(file.toString()).start()) {
             runTests(environment(cluster), "test:network");

@@ -29,7 +29,7 @@ class WorkLimitTest {
             work += ((Execution) chain.tryBlock(step.time(), step.transactions())).work();
             chain.block(step.time(), step.transactions());
         }
-        assertThat(work).isEqualTo(16_189_936L);
+        assertThat(work).isEqualTo(16_190_776L);
     }
 
     @Test

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Less than a third of Byzantine validators do no harm, and equivocators are found. */
 class ByzantineBehaviorsTest {
@@ -40,13 +39,8 @@ class ByzantineBehaviorsTest {
         assertThat(run(4, 1, kind).violation()).isEmpty();
     }
 
-    static Stream<BehaviorKind> kindsForSevenNodes() {
-        int stride = SampleSize.of(4, 1);
-        return Stream.of(BehaviorKind.values()).filter(kind -> kind.ordinal() % stride == 0);
-    }
-
     @ParameterizedTest
-    @MethodSource("kindsForSevenNodes")
+    @EnumSource(BehaviorKind.class)
     @Tag("full")
     void twoByzantineOfSevenAreTolerated(BehaviorKind kind) {
         assertThat(run(7, 2, kind).violation()).isEmpty();

@@ -54,7 +54,7 @@ class CorpusTest {
 
     static LongStream otherSeeds() {
         List<Long> taken = aSeedForEachKindOfFault().toList();
-        return LongStream.range(0, SampleSize.of(10, SEEDS)).filter(seed -> !taken.contains(seed));
+        return LongStream.range(0, SampleSize.of(100, SEEDS)).filter(seed -> !taken.contains(seed));
     }
 
     static List<String> regressions() throws IOException {

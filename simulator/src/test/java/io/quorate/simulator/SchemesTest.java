@@ -43,9 +43,11 @@ class SchemesTest {
                 10));
     }
 
-    /** A fork is rare, and each run with real signatures is slow, so most builds search with one scheme only. */
+    /** A fork is rare, and each run with real signatures is slow, so most builds search with the first and the last scheme. */
     static Stream<String> schemesForForks() {
-        return schemes().limit(SampleSize.of(1, SignatureSchemes.IDS.size()));
+        int last = SignatureSchemes.IDS.size() - 1;
+        int stride = SampleSize.of(last, 1);
+        return schemes().filter(scheme -> SignatureSchemes.IDS.indexOf(scheme) % stride == 0);
     }
 
     @ParameterizedTest

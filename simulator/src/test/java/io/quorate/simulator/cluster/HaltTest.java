@@ -42,7 +42,7 @@ class HaltTest {
     @Test
     void allHaltAfterTheSameBlock() {
         // An idle epoch has about 20 blocks.
-        for (long halt = SampleSize.of(18, 1); halt <= SampleSize.of(23, 25); halt++) {
+        for (long halt = 1; halt <= 25; halt++) {
             Cluster cluster = cluster(halt, halt, 1, 1, 1, 1).startAll();
 
             runUntilHalted(cluster, 0, 1, 2, 3);
@@ -51,13 +51,6 @@ class HaltTest {
             assertAllAt(cluster, halt);
             assertThat(cluster.halted).as("each halts only once").hasSize(4);
         }
-    }
-
-    @Test
-    void allHaltAfterTheFirstBlock() {
-        Cluster cluster = cluster(1, 1, 1, 1, 1, 1).startAll();
-        runUntilHalted(cluster, 0, 1, 2, 3);
-        assertAllAt(cluster, 1);
     }
 
     @Test

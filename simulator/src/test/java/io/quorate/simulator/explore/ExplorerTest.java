@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Explores every order of message delivery, loss, timeouts and one crash with the real replica and a Byzantine
- * leader. Each build explores small instances completely and larger ones in part. {@code -Dexplore.plays=100000000
+ * leader. Each build explores the smallest instance completely and the others in part. {@code -Dexplore.plays=100000000
  * -Dexplore.states=100000000} explores all of them completely, {@code -Dexplore.only=TWO_VIEWS_AND_A_CRASH} runs one
  * instance, and {@code -Dexplore.audited=1} tries a second input sequence for every replica state that has one.
  */
 class ExplorerTest {
-    private static final long PLAYS = Long.getLong("explore.plays", 300);
-    private static final long STATES = Long.getLong("explore.states", 2_000);
+    private static final long PLAYS = Long.getLong("explore.plays", 1_000);
+    private static final long STATES = Long.getLong("explore.states", 7_000);
     private static final int AUDITED = Integer.getInteger("explore.audited", 8);
     private static final String ONLY = System.getProperty("explore.only", "");
 

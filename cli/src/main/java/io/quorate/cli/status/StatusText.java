@@ -59,6 +59,7 @@ record StatusText(String url, Answers all) {
         if (all.health().reason().isPresent()) {
             lines.add("problem     " + all.health().reason().orElseThrow());
         }
+        all.health().remedy().ifPresent(remedy -> lines.add("remedy      " + remedy));
         lines.add("mempool     " + state.pendingTransactions() + " transactions, " + state.pendingBytes() + " bytes");
         lines.add(all.summary()
                 .map(summary -> "ledger      " + summary.instances() + " instances, "

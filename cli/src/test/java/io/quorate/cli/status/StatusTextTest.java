@@ -119,6 +119,13 @@ class StatusTextTest {
     }
 
     @Test
+    void aNodeThatIsLeftBehindSaysWhatToDo() {
+        health.put("progress", "LEFT_BEHIND").put("reason", "it is left behind").put("remedy", "use a snapshot");
+
+        assertThat(lines()).containsSequence("problem     it is left behind", "remedy      use a snapshot");
+    }
+
+    @Test
     void statusShowsTheVersionOfTheNodeNotOfTheCommand() {
         health.put("version", "0.0.7").put("commit", "04d68e57a1");
 

@@ -103,9 +103,12 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
     }
 
     /** Only the module's own rejection may read as "not found". */
-    private static ErrorCode errorFor(String code) {
+    static ErrorCode errorFor(String code) {
         if (code.equals(ChainFailures.MODULE_ERROR.code())) {
             return ErrorCode.INTERNAL_ERROR;
+        }
+        if (code.equals(RejectionCode.UPGRADE_REQUIRED.name())) {
+            return ErrorCode.STALE;
         }
         return List.of(
                                 RejectionCode.MALFORMED_QUERY.name(),

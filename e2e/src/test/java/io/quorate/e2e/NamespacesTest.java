@@ -9,7 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,11 +39,27 @@ class NamespacesTest {
     private final List<Namespace> namespaces = new ArrayList<>();
 
     private final List<NodeProcess> nodes = new ArrayList<>();
+    private Path genesis;
 
     @BeforeEach
     void makeABridge() throws Exception {
         Namespace.orSkip(directory);
         namespace().run("ip link add name bridge0 up type bridge");
+    }
+
+    /** Eve and ferdie are full nodes. Their node keys belong to charlie, because nodes connect only to those of members. */
+    @BeforeEach
+    void writeGenesis() throws IOException {
+        genesis = InProcessCluster.in(directory)
+                .absentValidator(member(ALICE, ALICE.node()), 100)
+                .absentValidator(member(BOB, BOB.node()), 100)
+                .absentValidator(member(CHARLIE, CHARLIE.node(), EVE.node(), FERDIE.node()), 100)
+                .prepare()
+                .genesisFile();
+    }
+
+    private static TestMember member(DevelopmentKeys keys, KeyEntry... nodes) {
+        return new TestMember(keys.id(), keys.owner(), keys.operator(), keys.consensus(), List.of(nodes));
     }
 
     @AfterEach
@@ -145,7 +164,8 @@ class NamespacesTest {
     }
 
     private NodeProcess start(Namespace host, DevelopmentKeys keys, String... options) throws IOException {
-        List<String> words = new ArrayList<>(List.of("--" + keys.id(), "--chain", "local", "--exit-with-parent"));
+        List<String> words = new ArrayList<>(
+                List.of("--" + keys.id(), "--chain=" + genesis, "--listen-addr=0.0.0.0", "--exit-with-parent"));
         words.addAll(List.of("--base-path", directory.resolve(keys.id()).toString()));
         words.addAll(List.of(options));
         NodeProcess node = NodeProcess.start(host.launcher(), directory, keys.id(), "io.quorate.cli.Main", words);

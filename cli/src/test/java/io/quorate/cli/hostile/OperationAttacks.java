@@ -226,7 +226,8 @@ final class OperationAttacks {
         return open(
                 newName(),
                 open -> IntStream.range(0, ELECTORS)
-                        .forEach(id -> open.getListedBuilder().addIds(Integer.toString(id, Character.MAX_RADIX))));
+                        .forEach(id ->
+                                open.getListedBuilder().addIds("m/" + Integer.toString(id, Character.MAX_RADIX))));
     }
 
     private Operation openGrouped() {
@@ -236,7 +237,7 @@ final class OperationAttacks {
                     .setRequired(Electorate.Grouped.MAX_INSTANCES / 2 + 1)
                     .setPerGroup(1);
             IntStream.range(0, Electorate.Grouped.MAX_INSTANCES)
-                    .forEach(id -> open.getGroupedBuilder().addGroupsBuilder().addIds(Integer.toString(id)));
+                    .forEach(id -> open.getGroupedBuilder().addGroupsBuilder().addIds("m/" + Integer.toString(id)));
         });
     }
 

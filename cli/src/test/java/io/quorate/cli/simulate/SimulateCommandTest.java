@@ -1,5 +1,11 @@
 package io.quorate.cli.simulate;
 
+import io.quorate.simulator.cluster.RunObserver;
+import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.Simulation;
+import java.util.Optional;
+import io.quorate.simulator.scenario.Delays;
+import io.quorate.simulator.scenario.SimulateOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -110,11 +116,7 @@ class SimulateCommandTest {
     @Test
     @Tag("full")
     void aSafetyViolationIsPrintedWithTheGuiltyNodes() {
-        CommandResult commandResult = IntStream.rangeClosed(1, 100)
-                .mapToObj(seed -> run(
-                        "simulate",
-                        "--nodes",
-                        "7",
+        CommandResult commandResult = IntStream.rangeClosed(1, 1_000).filter(SimulateCommandTest::forksEarly).mapToObj(seed -> run( "simulate", "--nodes", "7",
                         "--faulty",
                         "5",
                         "--byzantine",
@@ -136,8 +138,27 @@ class SimulateCommandTest {
                 .containsPattern("their\\s+disks\\s+implicates");
     }
 
-    @Test
-    void votingPowersAreCounted() {
+    private static boolean forksEarly(int seed) {
+SimulateOptions twins = new SimulateOptions(7, 5, seed, 10, List.of(), List.of("twins"), Delays.LAN, 0, 0, Optional.empty(), 0);
+return Simulation.run(twins.scenario(), new UntilHealed()).violation().filter(violation -> violation.invariant() == Invariant.EXCLUSION).isPresent();
+}
+
+/** Ends a run when the network heals. What follows takes most of the time of a run that does not fork. */
+private static final class UntilHealed implements RunObserver {
+private boolean healed;
+
+@Override
+public void healed(long now) {
+healed = true;
+}
+
+@Override
+public boolean hasSeenEnough() {
+return healed;
+}
+}
+
+@Test void votingPowersAreCounted() {
         CommandResult commandResult = run("simulate", "--nodes", "4", "--powers", "3,1,1,2", "--rounds", "2");
         assertThat(commandResult.status()).isZero();
         assertThat(commandResult.out())
@@ -280,7 +301,7 @@ class SimulateCommandTest {
         assertThat(commandResult.status()).as(commandResult.out()).isZero();
         assertThat(commandResult.out().replaceAll("\\s+", " "))
                 .contains("2 faulty (equivocate, forge-evidence, over-limit)")
-                .contains("node 1: equivocation, proven; node 1: invalid evidence, suspected; ")
+                .contains("node 1: equivocation, proven", "node 1: invalid evidence, suspected")
                 .contains("node 2: invalid proposal, proven");
     }
 

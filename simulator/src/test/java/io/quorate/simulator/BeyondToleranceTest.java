@@ -30,7 +30,8 @@ class BeyondToleranceTest {
         // Forks are rare, so many seeds are tried: evidence spreads, and twins that receive each other's votes
         // finalize less.
         for (long seed = 1; seed <= 1_000 && !lost.contains(Invariant.EXCLUSION); seed++) {
-            RunResult runResult = Simulation.run(BeyondToleranceScenarios.scenario(7, 5, "twins", 10, seed), new UntilHealed());
+            RunResult runResult =
+                    Simulation.run(BeyondToleranceScenarios.scenario(7, 5, "twins", 10, seed), new UntilHealed());
             runResult.violation().map(Violation::invariant).ifPresent(lost::add);
             assertThat(runResult.accused())
                     .as("seed %s", seed)
@@ -79,18 +80,18 @@ class BeyondToleranceTest {
         return Simulation.run(BeyondToleranceScenarios.scenario(nodes, faulty, kind, 10, seed));
     }
 
-/** Ends a run when the network heals. What follows takes most of the time of a run that does not fork. */
-private static final class UntilHealed implements RunObserver {
-private boolean healed;
+    /** Ends a run when the network heals. What follows takes most of the time of a run that does not fork. */
+    private static final class UntilHealed implements RunObserver {
+        private boolean healed;
 
-@Override
-public void healed(long now) {
-healed = true;
-}
+        @Override
+        public void healed(long now) {
+            healed = true;
+        }
 
-@Override
-public boolean hasSeenEnough() {
-return healed;
-}
-}
+        @Override
+        public boolean hasSeenEnough() {
+            return healed;
+        }
+    }
 }

@@ -125,7 +125,7 @@ final class Agenda {
                 .filter(chain -> chain.head().isPresent() && !checked.isAfter(chain.height()));
     }
 
-    /** A node has committed a block; {@code state} is the one after it. */
+    /** An honest node has committed a block; {@code state} is the one after it. */
     void committed(Commit commit, ReadableState state) {
         if (commit.block().height().isAfter(checked)) {
             checked = commit.block().height();

@@ -143,7 +143,9 @@ final class SimulatedNode {
     }
 
     private void committed(Commit commit) {
-        world.agenda().committed(commit, store.state());
+        if (isHonest()) {
+            world.agenda().committed(commit, store.state());
+        }
         sync.ifPresent(SimulatedSync::takeSnapshot);
         if (isHonest()) {
             deferredState.committed(commit);

@@ -19,6 +19,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
@@ -73,6 +74,9 @@ class LivenessTest {
 
         assertThat(solo.cast()).contains(nullifies(view));
         assertThat(solo.cast()).allMatch(subject -> chain.leader(subject.view().number()) == silent);
+
+        solo.certify(nullifies(view), active);
+        assertThat(solo.nullifyReasons).endsWith(NullifyReason.LEADER_INACTIVE);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.protocol.replica;
 import static io.quorate.protocol.replica.Solo.nullifies;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.NullifyReason;
@@ -59,5 +60,29 @@ class NullifyReasonTest {
     void aReplicaThatHadNotGivenUpTheViewSaysSo() {
         solo.certify(nullifies(1), IntStream.of(leader, second, third).sorted().toArray());
         assertThat(solo.nullifyReasons).containsExactly(NullifyReason.OTHER_VALIDATORS);
+    }
+
+    @Test
+    void theSecondEarlyProposalInARowShowsThatTheLeadersClockIsAhead() {
+        // A quorum must have been punctual, or else the replica's own clock may be the slow one.
+        nullifyNextProposalOf(second, 500);
+        nullifyNextProposalOf(third, 500);
+        long early = solo.clock.plus(ConsensusConfig.CLOCK_TOLERANCE).millis() + 100;
+
+        nullifyNextProposalOf(leader, early);
+        assertThat(solo.nullifyReasons).containsOnly(NullifyReason.OTHER_VALIDATORS);
+
+        nullifyNextProposalOf(leader, early);
+        assertThat(solo.nullifyReasons).endsWith(NullifyReason.LEADER_CLOCK_AHEAD);
+    }
+
+    /** The others nullify all views up to the next one that a validator leads, in which it proposes first. */
+    private void nullifyNextProposalOf(int proposer, long blockTimeMillis) {
+        int[] others = IntStream.of(leader, second, third).sorted().toArray();
+        long view = solo.round().view().number();
+        for (; chain.leader(view) != proposer; view++) {
+            solo.certify(nullifies(view), others);
+        }
+        solo.propose(chain.block(chain.root, view, blockTimeMillis), view, 0).certify(nullifies(view), others);
     }
 }

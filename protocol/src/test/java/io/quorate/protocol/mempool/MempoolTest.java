@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits and the order of the mempool. {@link MemberSharesTest} tests how members share it. */
@@ -285,6 +286,59 @@ class MempoolTest {
             assertThat(mempool.count()).as(context).isEqualTo(model.held.size());
             assertThat(mempool.bytes()).as(context).isEqualTo(model.bytes());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 200", "100, 6000"})
+    void aFullMempoolKeepsItsLimitsAndTheOrderOfEachKey(int transactions, int operationBytes) {
+        // Short transactions reach the limit on the count first, and long ones the limit on the bytes.
+        for (int seed = 0; seed < 20; seed++) {
+            overfill(seed, new MempoolConfig(transactions, Transaction.MAX_BYTES, transactions), operationBytes);
+        }
+    }
+
+    /** Random operations of three members with two keys each. Which transaction is evicted is left open. */
+    private static void overfill(int seed, MempoolConfig config, int operationBytes) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Samples samples = new Samples(seed);
+        List<PublicKey> senders =
+                Stream.generate(() -> PublicKey.of(samples.bytes(32))).limit(6).toList();
+        Mempool mempool = new Mempool(config, MempoolTest::accuses);
+        List<Transaction> held = new ArrayList<>(); // in the order of arrival
+        int refused = 0;
+        int evicted = 0;
+        for (int step = 0; step < 300; step++) {
+            String context = "seed " + seed + " step " + step;
+            int choice = random.nextInt(10);
+            if (choice < 8) {
+                int sender = random.nextInt(senders.size());
+                Transaction transaction = samples.transaction(
+                        senders.get(sender), step + random.nextInt(100), random.nextInt(operationBytes));
+                String code = code(
+                        mempool.add(Verified.trusted(transaction), new Share("member-" + sender / 2, false), step));
+                evicted += held.removeIf(one -> !mempool.contains(one.id())) ? 1 : 0;
+                refused += code.equals("MEMPOOL_FULL") ? 1 : 0;
+                if (code.equals("added")) {
+                    held.add(transaction);
+                }
+            } else if (choice == 8 && !held.isEmpty()) {
+                mempool.remove(List.of(held.remove(random.nextInt(held.size())).id()));
+            } else {
+                List<TransactionId> expired = mempool.dropExpired(new BlockTime(step));
+                held.removeIf(one -> expired.contains(one.id()));
+            }
+            List<Transaction> content = all(mempool);
+            assertThat(bySender(content)).as(context).isEqualTo(bySender(held));
+            assertThat(mempool.count())
+                    .as(context)
+                    .isEqualTo(content.size())
+                    .isLessThanOrEqualTo(config.transactions());
+            assertThat(mempool.bytes()).as(context).isEqualTo(sizeOf(content)).isLessThanOrEqualTo(config.bytes());
+        }
+        assertThat(refused)
+                .as("seed %d: additions that the full pool refused", seed)
+                .isPositive();
+        assertThat(evicted).as("seed %d: additions that evicted", seed).isPositive();
     }
 
     private static Map<PublicKey, List<Transaction>> bySender(List<Transaction> transactions) {

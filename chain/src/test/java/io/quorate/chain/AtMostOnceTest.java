@@ -50,7 +50,7 @@ class AtMostOnceTest {
     @Test
     void aFailedTransactionIsNotExecutedAgain() {
         Transaction transaction = chain.transaction(SENDER, MemberChain.write("b/note"));
-        chain.block(transaction);
+        assertThat(chain.block(transaction)).map(MemberChain::code).containsExactly("FORBIDDEN");
 
         assertThat(rejection(chain.time(), transaction)).isEqualTo(RejectionCode.ALREADY_EXECUTED.name());
     }

@@ -76,6 +76,11 @@ public class RestoredStateTest {
         }
         MemberChain chain = staking.chain();
         chain.succeed("a", MemberChain.write("a/note"));
+        assertEveryChangedEntryIsRefused(chain);
+    }
+
+    /** Changes the value and the key of each provable entry of a chain's state, and expects the audit to refuse it. */
+    public static void assertEveryChangedEntryIsRefused(MemberChain chain) {
         TreeMap<StateKey, byte[]> state = new TreeMap<>();
         for (StateEntry entry : provable(chain.entries())) {
             byte[] value = entry.value();

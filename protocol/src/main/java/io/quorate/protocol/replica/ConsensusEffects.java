@@ -290,7 +290,7 @@ final class ConsensusEffects implements Effects {
         }
         Optional<Rejection> rejection =
                 voteSigner.sign(new SigningRequest.OfVote(key.get(), subject, proposed), self.get(), vote -> {
-                    CoreInvariant.OWN_VOTE_IS_JOURNALED.require(
+                    CoreInvariant.OWN_VOTE_IS_RECORDED.require(
                             safetyRules.find(subject).isPresent()
                                     || !subject.round().isAfter(safetyRules.floor()),
                             subject);

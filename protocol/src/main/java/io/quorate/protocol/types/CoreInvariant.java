@@ -17,7 +17,7 @@ public enum CoreInvariant {
     VOTES_IN_CURRENT_VIEW("a replica votes to notarize or nullify only in its current view"),
     FINALIZES_ONLY_NOTARIZED("a replica votes to finalize only a block whose notarization it holds"),
     NEVER_NULLIFIES_AND_FINALIZES("a replica never votes both to nullify and to finalize a view"),
-    OWN_VOTE_IS_JOURNALED("a replica writes its vote to the journal before it uses the vote"),
+    OWN_VOTE_IS_RECORDED("the safety rules know a replica's vote before the replica uses it"),
     NOTHING_IS_SENT_UNSYNCED("no message leaves before the journal entries that it depends on are durable");
 
     private final String statement;

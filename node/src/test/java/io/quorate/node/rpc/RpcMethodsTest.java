@@ -657,7 +657,7 @@ class RpcMethodsTest {
         assertThat(early.get("code").intValue()).isEqualTo(-32008);
         assertThat(early.at("/data/waitMillis").longValue()).isBetween(1L, 60_000L);
         Operation reveal = new QuorumOperation.RevealBallot(
-                "a", "hidden", "red", Bytes.of(HexFormat.of().parseHex(nonce(7))));
+                "alice/a", "hidden", "red", Bytes.of(HexFormat.of().parseHex(nonce(7))));
         JsonNode own = rpc.error("tx.submit", "['" + hex(signed(new StakingOperation.Leave(), reveal)) + "']");
         assertThat(own.get("code").intValue()).as("signed by the client").isEqualTo(-32008);
         assertThat(rpc.node.submitted()).as("nothing was sent").hasSize(submitted);
@@ -684,7 +684,7 @@ class RpcMethodsTest {
         rpc.result("system.register", "['a']");
         int submitted = rpc.node.submitted().size();
         Operation reveal = new QuorumOperation.RevealBallot(
-                "a", "elsewhere", "red", Bytes.of(HexFormat.of().parseHex(nonce(7))));
+                "alice/a", "elsewhere", "red", Bytes.of(HexFormat.of().parseHex(nonce(7))));
         for (JsonNode error : List.of(
                 rpc.error("system.quorum.reveal", "['a','elsewhere','red','" + nonce(7) + "']"),
                 rpc.error("tx.submit", "['" + hex(signed(reveal)) + "']"))) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** Configures Logback from the settings. Done in code, because searching for a configuration file slows the start. */
 public final class Logging {
     /** Prefixes of our loggers: short names for log lines such as {@code quorate.node}, and packages. */
-    private static final String[] PREFIXES = {"quorate.", "io.quorate.node."};
+    private static final String[] PREFIXES = {"quorate.", "io.quorate.node.", "io.quorate.network."};
 
     /** Well below the five seconds that a node has to stop. */
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);

@@ -507,6 +507,11 @@
             <runOrder>reversealphabetical</runOrder>
             <!-- Most classes end before optimized code pays: without it they take a third less CPU time. -->
             <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <!-- The commands that tests start must not use the developer's saved client settings. -->
+            <environmentVariables>
+              <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
+            </environmentVariables>
+            <excludedEnvironmentVariables>QUORATE_PROFILE,QUORATE_CLIENT_CONFIG,QUORATE_CLIENT_RPC,QUORATE_CLIENT_RPC_TOKEN_FILE,QUORATE_CLIENT_RPC_CA_FILE,QUORATE_CLIENT_CHAIN,QUORATE_CLIENT_INSTANCE,QUORATE_CLIENT_KEY_FILE,QUORATE_CLIENT_SSH_KEY</excludedEnvironmentVariables>
           </configuration>
         </plugin>
         <plugin>

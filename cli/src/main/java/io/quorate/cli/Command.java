@@ -17,6 +17,8 @@ import io.quorate.cli.members.MemberCommand;
 import io.quorate.cli.members.ProposalCommand;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.profiles.ProfileCommand;
+import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.signer.SignerCommand;
 import io.quorate.cli.simulate.ReplayCommand;
 import io.quorate.cli.simulate.SimulateCommand;
@@ -48,6 +50,7 @@ enum Command {
     DIAGNOSE(Group.NODE),
     PEERS(Group.NODE),
     TOKEN(Group.NODE),
+    PROFILE(Group.NODE),
     INSTANCE(Group.DECISIONS),
     DECISION(Group.DECISIONS),
     VOTE(Group.DECISIONS),
@@ -118,6 +121,21 @@ enum Command {
                 .contains(this);
     }
 
+    /**
+     * Which saved settings the command receives. Commands that run or repair a node, manage keys or generate load act
+     * only on what their own options name.
+     */
+    SavedSettings.Scope savedSettings() {
+        return switch (this) {
+            case STATUS, TOP, DIAGNOSE, PEERS, TOKEN, INSTANCE, MEMBER, PROPOSAL, VALIDATOR ->
+                SavedSettings.Scope.NETWORK;
+            default ->
+                group == Group.DECISIONS || group == Group.MODULES
+                        ? SavedSettings.Scope.NETWORK_AND_IDENTITY
+                        : SavedSettings.Scope.NONE;
+        };
+    }
+
     /** @param subcommand the word after the command; empty text if there is none */
     Object create(Context context, String subcommand) {
         Terminal terminal = context.terminal();
@@ -144,6 +162,7 @@ enum Command {
             case KEY -> new KeyCommand(terminal).specification(subcommand);
             case SIGNER -> new SignerCommand(terminal).specification();
             case TOKEN -> new TokenCommand(terminal);
+            case PROFILE -> new ProfileCommand(terminal);
             case GENESIS -> new GenesisCommand(terminal);
             case TESTNET -> new TestnetCommand(terminal);
             case SNAPSHOT -> new SnapshotCommand(terminal);

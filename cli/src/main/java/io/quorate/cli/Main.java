@@ -4,6 +4,7 @@ import io.quorate.api.text.Nearest;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.terminal.SystemText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
@@ -105,12 +106,20 @@ public final class Main {
         }
     }
 
-    /** Prints the failure in one line and returns the exit status. */
     private static int failed(Throwable failure, List<String> words, Terminal terminal) {
+        return failed(failure, "", words, terminal);
+    }
+
+    /**
+     * Prints the failure in one line and returns the exit status.
+     *
+     * @param origins says where the options that are not among the words came from
+     */
+    private static int failed(Throwable failure, String origins, List<String> words, Terminal terminal) {
         boolean verbose = words.contains("-v") || words.contains("--verbose");
         int status = failure instanceof OperatorException operator ? operator.exitStatus() : 1;
         boolean expected = failure instanceof OperatorException || failure instanceof KeystoreException;
-        String message = oneLine(String.valueOf(failure.getMessage()));
+        String message = oneLine(failure.getMessage() + origins);
         if (failure instanceof InterruptedException) {
             Thread.currentThread().interrupt();
             message = "interrupted";
@@ -135,10 +144,15 @@ public final class Main {
                         .orElseThrow(() -> OperatorException.usage("unknown command \"" + first + "\"; "
                                 + Nearest.hint(first, Command.ids()) + " (see quorate --help)"))
                 : Command.NODE;
-        CommandLine line = commandLine(command, context, words.size() > 1 ? words.get(1) : "");
-        line.setParameterExceptionHandler((e, arguments) ->
-                failed(OperatorException.usage(problem(e, List.of(arguments))), words, context.terminal()));
-        line.setExecutionExceptionHandler((e, at, result) -> failed(e, words, context.terminal()));
+        SavedSettings saved = new SavedSettings(context.terminal(), command.savedSettings());
+        CommandLine line = commandLine(command, context, words.size() > 1 ? words.get(1) : "", saved);
+        line.setParameterExceptionHandler((e, arguments) -> failed(
+                e.getCause() instanceof OperatorException cause
+                        ? cause
+                        : OperatorException.usage(problem(e, List.of(arguments))),
+                words,
+                context.terminal()));
+        line.setExecutionExceptionHandler((e, at, result) -> failed(e, saved.explanation(), words, context.terminal()));
         try {
             return line.execute(words.subList(named ? 1 : 0, words.size()).toArray(new String[0]));
         } finally {
@@ -147,13 +161,15 @@ public final class Main {
     }
 
     static CommandLine commandLine(Command command, Command.Context context) {
-        return commandLine(command, context, "");
+        return commandLine(command, context, "", new SavedSettings(context.terminal(), command.savedSettings()));
     }
 
-    private static CommandLine commandLine(Command command, Command.Context context, String subcommand) {
+    private static CommandLine commandLine(
+            Command command, Command.Context context, String subcommand, SavedSettings saved) {
         Terminal terminal = context.terminal();
         Object object = command.create(context, subcommand);
         CommandLine line = new CommandLine(object instanceof NodeCommand node ? node.specification() : object);
+        saved.install(line);
         addCommonOptions(line);
         // Otherwise picocli would replace an argument that starts with @ by the content of a file.
         line.setExpandAtFiles(false);

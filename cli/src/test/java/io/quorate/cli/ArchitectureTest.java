@@ -158,7 +158,7 @@ class ArchitectureTest {
                 "cli",
                 "terminal",
                 "options rpc",
-                "audit bench genesis keys node simulate status",
+                "audit bench genesis keys node profiles simulate status",
                 "devnet members signer store transactions",
                 "decisions validators",
                 ROOT);

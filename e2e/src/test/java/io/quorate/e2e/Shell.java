@@ -37,6 +37,7 @@ record Shell(Path directory, Path bash) {
                 script,
                 "set -euo pipefail\ncd '" + directory + "'\nexport XDG_DATA_HOME='"
                         + directory.resolve(".local/share") + "' XDG_STATE_HOME='" + OperatorTokens.STATE_HOME
+                        + "' XDG_CONFIG_HOME='" + directory.resolve(".config")
                         + "' PATH='" + directory.resolve("bin")
                         + "':$PATH no_proxy='*'\n" + lines);
         return Programs.run(directory, "", List.of(bash.toString(), script.toString()), 10);

@@ -17,7 +17,9 @@ public final class Credentials {
     /** The platform's authorities, and the operator's token for a node on this machine. */
     public static final Credentials DEFAULT = new Credentials(Optional.empty(), Optional.empty());
 
-    private static final String VARIABLE = "QUORATE_RPC_TOKEN";
+    /** The variable that holds a token itself. */
+    public static final String VARIABLE = "QUORATE_RPC_TOKEN";
+
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
 
     private final Optional<Supplier<Optional<String>>> token;

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /** Calls a node's JSON-RPC, with failover. Reports every failure as an OperatorException. Thread-safe. */
 public record RpcClient(RpcConnection connection) {
     /** A node's default address. */
-    static final String DEFAULT_URL = "http://127.0.0.1:9944";
+    public static final String DEFAULT_URL = "http://127.0.0.1:9944";
 
     static final String DEFAULT_TIMEOUT = "20s";
 

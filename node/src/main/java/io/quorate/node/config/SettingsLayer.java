@@ -29,10 +29,14 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     private static final int MAX_BYTES = 1024 * 1024;
     private static final String PREFIX = "QUORATE_";
 
+    /** The variables of client commands, which a shell may hold when it starts a node. */
+    private static final String CLIENT_PREFIX = "QUORATE_CLIENT_";
+
     /** Environment variables with our prefix that are not settings. */
     private static final Set<String> RESERVED = Set.of(
             "QUORATE_PASSPHRASE",
             "QUORATE_RPC_TOKEN",
+            "QUORATE_PROFILE",
             "QUORATE_JAVA_OPTS",
             "QUORATE_CONFIG",
             "QUORATE_OTHER_JAVA_HOME");
@@ -112,6 +116,7 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
             if (!variable.startsWith(PREFIX)
                     || text.isEmpty()
                     || RESERVED.contains(variable)
+                    || variable.startsWith(CLIENT_PREFIX)
                     || SERVICE_LINK.matcher(variable + "=" + text).matches()) {
                 return;
             }

@@ -1,0 +1,43 @@
+package io.quorate.cli.profiles;
+
+import io.quorate.node.config.OperatorException;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The profile that a command uses.
+ *
+ * @param description its name and file, for messages
+ */
+record ChosenProfile(String description, ClientSettings settings) {
+    static final String OPTION = "--profile";
+    static final String VARIABLE = "QUORATE_PROFILE";
+
+    /**
+     * The profile that the option names, or else the variable, or else the file as its default.
+     *
+     * @throws OperatorException if that profile does not exist, or the file has an error
+     */
+    static Optional<ChosenProfile> of(Optional<String> option, Map<String, String> environment) {
+        Optional<String> named =
+                option.or(() -> Optional.ofNullable(environment.get(VARIABLE)).filter(name -> !name.isEmpty()));
+        if (named.isPresent()) {
+            return named.filter(name -> !name.equals(ProfileFile.NO_PROFILE))
+                    .map(name -> in(ProfileFile.read(environment), name, option.isPresent() ? OPTION : VARIABLE));
+        }
+        if (ProfileFile.locate(environment).isEmpty()) {
+            return Optional.empty();
+        }
+        ProfileFile file = ProfileFile.read(environment);
+        if (!environment.getOrDefault(ProfileFile.VARIABLE, "").isEmpty() && !Files.exists(file.path())) {
+            // Otherwise a mistyped path would send the command to the local node.
+            throw OperatorException.usage("there is no file " + file.path() + ": check " + ProfileFile.VARIABLE);
+        }
+        return file.defaultName().map(name -> in(file, name, "the default profile"));
+    }
+
+    static ChosenProfile in(ProfileFile file, String name, String origin) {
+        return new ChosenProfile(file.describe(name), file.resolved(name, origin));
+    }
+}

@@ -1,0 +1,127 @@
+package io.quorate.cli.profiles;
+
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.RpcConnection;
+import io.quorate.node.config.OperatorException;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate profile}: edits and shows the file of profiles. */
+@Command(
+        name = "profile",
+        header = "Save the options of client commands: URLs, token, genesis, instance and key.",
+        description = {
+            "%nA client command takes each of these options from its command line, or else from a variable such as"
+                    + " QUORATE_CLIENT_RPC, or else from a profile: the one that --profile or QUORATE_PROFILE names,"
+                    + " or the default one.",
+            "Profiles are kept in ~/.config/quorate/client.toml, or in the file that QUORATE_CLIENT_CONFIG names.%n"
+        },
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Example:",
+            "  quorate profile set work --rpc https://node.example.org:9944 --rpc-token-file ann.token \\",
+            "      --chain genesis.json --instance acme/ann --ssh-key ~/.ssh/id_ed25519.pub"
+        })
+public final class ProfileCommand {
+    private static final String NAME_HELP = "The profile's name.";
+
+    private final Terminal terminal;
+
+    public ProfileCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Command(
+            name = "set",
+            header = "Create a profile, or change the given settings of one.",
+            description = "%nThe profile holds the paths of the token and the key, never their content.%n",
+            sortOptions = false)
+    int set(
+            @Parameters(paramLabel = "NAME", description = NAME_HELP) String name,
+            @Mixin ProfileOptions options,
+            @Option(
+                            names = "--default",
+                            negatable = true,
+                            description = "Use this profile when none is named. The first profile becomes the"
+                                    + " default unless you pass --no-default.")
+                    Optional<Boolean> isDefault) {
+        ProfileFile file = ProfileFile.read(terminal.environment());
+        if (isDefault.isPresent() || file.names().isEmpty()) {
+            file.setDefault(name, isDefault.orElse(true));
+        }
+        file.put(name, options.applyTo(file.written(name).orElse(ClientSettings.NONE)));
+        file.save();
+        terminal.show("saved " + file.describe(name)
+                + (file.defaultName().equals(Optional.of(name))
+                        ? "; it is the default"
+                        : "; use it with --profile " + name));
+        print(file.resolved(name, "profile set"));
+        return 0;
+    }
+
+    @Command(name = "list", header = "List the profiles with their URLs, and mark the default.")
+    int list() {
+        ProfileFile file = ProfileFile.read(terminal.environment());
+        if (file.names().isEmpty()) {
+            terminal.show("there are no profiles in " + file.path() + ": create one with quorate profile set");
+        }
+        int width = file.names().stream().mapToInt(String::length).max().orElse(0);
+        for (String name : file.names()) {
+            terminal.show((name
+                            + " ".repeat(width - name.length() + 2)
+                            + urls(file.written(name).orElseThrow())
+                            + (file.defaultName().equals(Optional.of(name)) ? "  (default)" : ""))
+                    .strip());
+        }
+        return 0;
+    }
+
+    @Command(name = "show", header = "Show a profile's settings, and the variables that override them.")
+    int show(
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "NAME",
+                            description = NAME_HELP + " Default: the profile that commands use.")
+                    Optional<String> name) {
+        ChosenProfile profile = name.map(
+                        given -> ChosenProfile.in(ProfileFile.read(terminal.environment()), given, "profile show"))
+                .or(() -> ChosenProfile.of(Optional.empty(), terminal.environment()))
+                .orElseThrow(
+                        () -> OperatorException.usage("no profile is in use: name one (see quorate profile list)"));
+        ClientSettings variables = ClientSettings.ofVariables(terminal.environment());
+        terminal.show(profile.description());
+        print(profile.settings());
+        for (ClientSetting setting : ClientSetting.values()) {
+            if (variables.has(setting)) {
+                terminal.show("note: " + setting.variable() + " is set, and takes precedence over the profile");
+            }
+        }
+        return 0;
+    }
+
+    @Command(name = "remove", header = "Remove a profile. The files that it names are kept.")
+    int remove(@Parameters(paramLabel = "NAME", description = NAME_HELP) String name) {
+        ProfileFile file = ProfileFile.read(terminal.environment());
+        ChosenProfile profile = ChosenProfile.in(file, name, "profile remove");
+        file.remove(name);
+        file.save();
+        terminal.show("removed " + profile.description());
+        return 0;
+    }
+
+    private void print(ClientSettings settings) {
+        new TreeMap<>(settings.values())
+                .forEach((setting, value) -> terminal.show(String.format(
+                        "  %-15s %s", setting.key(), setting == ClientSetting.RPC ? urls(settings) : value)));
+    }
+
+    private static String urls(ClientSettings settings) {
+        return settings.urls().stream().map(RpcConnection::redacted).collect(Collectors.joining(","));
+    }
+}

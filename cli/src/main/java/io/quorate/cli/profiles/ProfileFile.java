@@ -1,0 +1,242 @@
+package io.quorate.cli.profiles;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import io.quorate.api.text.Nearest;
+import io.quorate.api.text.Syntax;
+import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The file {@code client.toml}: named profiles, of which one may be the default. Changes take effect with {@link #save}. */
+final class ProfileFile {
+    static final String VARIABLE = ClientSetting.VARIABLE_PREFIX + "CONFIG";
+
+    /** In place of a profile's name, this selects no profile. */
+    static final String NO_PROFILE = "none";
+
+    private static final String DEFAULT = "default";
+    private static final String PROFILES = "profiles";
+    private static final int MAX_BYTES = 1024 * 1024;
+
+    private final Path path;
+    private final Optional<Path> home;
+
+    /** With the values as they are written, so that saving keeps relative paths. */
+    private final SortedMap<String, ClientSettings> profiles = new TreeMap<>();
+
+    private Optional<String> defaultName = Optional.empty();
+
+    private ProfileFile(Path path, Optional<Path> home) {
+        this.path = path;
+        this.home = home;
+    }
+
+    /** Where the file is or would be. Depends on these variables alone, so that a test never finds its developer's file. */
+    static Optional<Path> locate(Map<String, String> environment) {
+        String named = environment.getOrDefault(VARIABLE, "");
+        if (!named.isEmpty()) {
+            return Optional.of(Path.of(named).toAbsolutePath());
+        }
+        return directory(environment, "XDG_CONFIG_HOME")
+                .or(() -> directory(environment, "HOME").map(home -> home.resolve(".config")))
+                .map(config -> config.resolve("quorate").resolve("client.toml"));
+    }
+
+    private static Optional<Path> directory(Map<String, String> environment, String variable) {
+        return Optional.ofNullable(environment.get(variable)).map(Path::of).filter(Path::isAbsolute);
+    }
+
+    /**
+     * Reads the file. One that does not exist has no profiles.
+     *
+     * @throws OperatorException if the file has no location, cannot be read, or has an error
+     */
+    static ProfileFile read(Map<String, String> environment) {
+        Path path = locate(environment)
+                .orElseThrow(() -> OperatorException.usage("there is no file of profiles: set HOME or " + VARIABLE));
+        ProfileFile file = new ProfileFile(path, directory(environment, "HOME"));
+        if (Files.exists(path)) {
+            file.parse();
+        }
+        return file;
+    }
+
+    private void parse() {
+        for (Map.Entry<String, JsonNode> entry : tree().properties()) {
+            JsonNode value = entry.getValue();
+            switch (entry.getKey()) {
+                case DEFAULT -> defaultName = Optional.of(text(path + ": " + DEFAULT, value));
+                case PROFILES -> {
+                    if (!value.isObject() || !value.valueStream().allMatch(JsonNode::isObject)) {
+                        throw OperatorException.usage(path + ": write each profile as a section [profiles.NAME]");
+                    }
+                    value.properties().forEach(profile -> parseProfile(profile.getKey(), profile.getValue()));
+                }
+                default ->
+                    throw OperatorException.usage(path + ": unknown key \"" + Nearest.shortened(entry.getKey())
+                            + "\"; the file has the key default, and sections [profiles.NAME]");
+            }
+        }
+    }
+
+    private JsonNode tree() {
+        try {
+            return new TomlMapper().readTree(SmallFile.read(path, MAX_BYTES));
+        } catch (JsonProcessingException e) {
+            throw OperatorException.usage(path + " is not valid TOML: " + Syntax.problem(e));
+        } catch (IOException e) {
+            throw OperatorException.usage("cannot read " + path + ": " + FileErrors.reason(e));
+        }
+    }
+
+    private void parseProfile(String name, JsonNode section) {
+        ClientSettings settings = ClientSettings.NONE;
+        for (Map.Entry<String, JsonNode> entry : section.properties()) {
+            String key = entry.getKey();
+            ClientSetting setting = ClientSetting.byKey(key)
+                    .orElseThrow(() -> OperatorException.usage(describe(name) + ": unknown key \""
+                            + Nearest.shortened(key) + "\"; " + Nearest.hint(key, ClientSetting.keys())));
+            JsonNode value = entry.getValue();
+            List<JsonNode> items = setting == ClientSetting.RPC && value.isArray() && !value.isEmpty()
+                    ? value.valueStream().toList()
+                    : List.of(value);
+            List<String> texts = items.stream()
+                    .map(item -> text(describe(name) + ": " + key, item))
+                    .toList();
+            settings = settings.with(setting, String.join(",", texts));
+        }
+        put(name, settings);
+    }
+
+    private static String text(String origin, JsonNode value) {
+        if (!value.isTextual() || !isValid(value.asText())) {
+            throw OperatorException.usage(origin + " must be one line of text in quotes, and not empty");
+        }
+        return value.asText();
+    }
+
+    /** Whether a text can be the value of a setting. */
+    static boolean isValid(String value) {
+        return !value.isBlank() && value.chars().noneMatch(Character::isISOControl);
+    }
+
+    Path path() {
+        return path;
+    }
+
+    List<String> names() {
+        return List.copyOf(profiles.keySet());
+    }
+
+    Optional<String> defaultName() {
+        return defaultName;
+    }
+
+    /** A profile's name in messages. */
+    String describe(String name) {
+        return "profile \"" + Nearest.shortened(name) + "\" in " + path;
+    }
+
+    /** A profile's values as they are written. */
+    Optional<ClientSettings> written(String name) {
+        return Optional.ofNullable(profiles.get(name));
+    }
+
+    /**
+     * A profile's values, with absolute paths.
+     *
+     * @param origin what named the profile, for the error message
+     * @throws OperatorException if there is no such profile
+     */
+    ClientSettings resolved(String name, String origin) {
+        ClientSettings settings = written(name)
+                .orElseThrow(() -> OperatorException.usage(origin + ": there is no " + describe(name) + "; "
+                        + (profiles.isEmpty() ? "create it with quorate profile set" : Nearest.hint(name, names()))));
+        for (Map.Entry<ClientSetting, String> entry : settings.values().entrySet()) {
+            if (entry.getKey().isPath(entry.getValue())) {
+                settings =
+                        settings.with(entry.getKey(), resolve(entry.getValue()).toString());
+            }
+        }
+        return settings;
+    }
+
+    private Path resolve(String file) {
+        return file.startsWith("~/") && home.isPresent()
+                ? home.get().resolve(file.substring(2))
+                : path.resolveSibling(file);
+    }
+
+    /** @throws OperatorException if the name is not valid, or the settings name two keys */
+    void put(String name, ClientSettings settings) {
+        if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,39}") || name.equals(NO_PROFILE)) {
+            throw OperatorException.usage(describe(name) + ": a name has 1 to 40 of A-Z a-z 0-9 _ -, begins with a"
+                    + " letter or digit, and is not \"" + NO_PROFILE + "\"");
+        }
+        if (settings.hasTwoKeys()) {
+            throw OperatorException.usage(describe(name) + ": key-file and ssh-key are mutually exclusive");
+        }
+        profiles.put(name, settings);
+    }
+
+    void remove(String name) {
+        profiles.remove(name);
+        setDefault(name, false);
+    }
+
+    void setDefault(String name, boolean isDefault) {
+        defaultName = isDefault ? Optional.of(name) : defaultName.filter(other -> !other.equals(name));
+    }
+
+    /** Replaces the file atomically. A symbolic link to it stays one. */
+    void save() {
+        FileErrors.explain("cannot write " + path, () -> {
+            Path target = Files.exists(path) ? path.toRealPath() : path;
+            Path directory = target.resolveSibling(".");
+            PrivateFile.createDirectories(directory.normalize());
+            Path temporary = Files.createTempFile(directory, ".tmp-", "");
+            try {
+                return Files.move(Files.writeString(temporary, toml()), target, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(temporary);
+            }
+        });
+    }
+
+    /** The library writes no section headers, so it is given one section at a time. */
+    private String toml() throws JsonProcessingException {
+        TomlMapper mapper = new TomlMapper();
+        StringBuilder text = new StringBuilder("# quorate profile rewrites this file, and does not keep comments.\n");
+        if (defaultName.isPresent()) {
+            text.append(mapper.writeValueAsString(Map.of(DEFAULT, defaultName.get())));
+        }
+        for (Map.Entry<String, ClientSettings> profile : profiles.entrySet()) {
+            ObjectNode section = mapper.createObjectNode();
+            new TreeMap<>(profile.getValue().values()).forEach((setting, value) -> {
+                if (setting == ClientSetting.RPC) {
+                    profile.getValue().urls().forEach(section.putArray(setting.key())::add);
+                } else {
+                    section.put(setting.key(), value);
+                }
+            });
+            text.append("\n[" + PROFILES + ".").append(profile.getKey()).append("]\n");
+            if (!section.isEmpty()) {
+                text.append(mapper.writeValueAsString(section));
+            }
+        }
+        return text.toString();
+    }
+}

@@ -415,11 +415,34 @@ public final class Chain implements Application {
             }
         }
         return modules.of(state).flatMap(router -> {
-            BlockContext trial = PastSets.trialBlock(state, PastSets.of(state).current(), time, false);
             ExecutionScope scope = BlockExecutor.scope(state, transaction);
-            TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(trial, sender);
+            TransactionResult result = trial(router, scope, state, time, transaction);
             return spending(state, time).charge(state, sender, transaction, scope, result);
         });
+    }
+
+    /**
+     * Why a transaction would fail if it were the next to execute; empty if it would succeed. Its changes are discarded.
+     * This takes as long as its execution, and does not check its signature, its expiry or its member's budget.
+     *
+     * @param state a state that does not change meanwhile
+     */
+    public Optional<Rejection> tryTransaction(ReadableState state, BlockTime time, Transaction transaction) {
+        Optional<Router> router = modules.of(state);
+        if (router.isEmpty()) {
+            return Optional.of(missingModule(state));
+        }
+        TransactionResult result = trial(router.get(), new ExecutionScope(state), state, time, transaction);
+        return result instanceof TransactionResult.Failed failed
+                ? Optional.of(new Rejection(failed.code(), schemas().message(failed)))
+                : Optional.empty();
+    }
+
+    private static TransactionResult trial(
+            Router router, ExecutionScope scope, ReadableState state, BlockTime time, Transaction transaction) {
+        BlockContext block = PastSets.trialBlock(state, PastSets.of(state).current(), time, false);
+        return new TransactionExecutor(router, scope, transaction)
+                .execute(block, new Members(state).sender(transaction.sender()));
     }
 
     /**

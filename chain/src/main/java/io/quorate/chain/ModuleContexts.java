@@ -1,5 +1,6 @@
 package io.quorate.chain;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
@@ -12,7 +13,10 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.chain.store.TableStore;
+import io.quorate.chain.work.Price;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
@@ -187,6 +191,22 @@ final class ModuleContexts {
         @Override
         public TransactionId transactionId() {
             return transaction.id();
+        }
+
+        @Override
+        public boolean verifies(SshSignature signature, String namespace, byte[] message) {
+            scope.meter().charge(Price.SSH_SIGNATURE);
+            scope.meter().charge(Price.BYTE_READ, message.length);
+            return signature.verifies(namespace, message);
+        }
+
+        @Override
+        public boolean verifies(PublicKey key, byte[] message, Signature signature) {
+            scope.meter().charge(host.rules().signaturePrice(), 2); // the key and its signature
+            scope.meter().charge(Price.BYTE_READ, message.length);
+            return host.rules()
+                    .schemes()
+                    .verifies(Role.INSTANCE, Members.bytes(key), message, ByteString.copyFrom(signature.toBytes()));
         }
     }
 }

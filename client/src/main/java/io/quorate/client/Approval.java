@@ -2,15 +2,35 @@ package io.quorate.client;
 
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.protocol.receipt.Outcome;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The result of checking a receipt against a {@link Policy}. Only {@link Approved} is an approval. */
 public sealed interface Approval {
-    /** The receipt is verified, and the policy's electors have decided for the expected value by its rules. */
-    record Approved(Outcome.Proven proof, DecisionView decision) implements Approval {}
+    /**
+     * The receipt is verified, and enough of the policy's approvers have signed for what the caller expects.
+     *
+     * @param votes all votes of the decision, also those that do not count
+     */
+    record Approved(Outcome.Proven proof, DecisionView decision, List<JudgedVote> votes) implements Approval {}
 
-    /** The receipt is verified, but does not meet the policy; {@code reason} is for people. */
-    record NotMet(Outcome.Proven proof, Demand demand, String reason) implements Approval {}
+    /**
+     * The receipt is verified, but does not meet the policy.
+     *
+     * @param reason for people
+     * @param pending whether a later receipt may still be approved
+     * @param decision empty if the receipt shows no decision on the topic
+     * @param votes all votes, if the decision is signed
+     */
+    record NotMet(
+            Outcome.Proven proof,
+            Demand demand,
+            String reason,
+            boolean pending,
+            Optional<DecisionView> decision,
+            List<JudgedVote> votes)
+            implements Approval {}
 
     /** The receipt proves nothing. */
     record Unproven(Outcome.Unproven refusal) implements Approval {}
@@ -19,18 +39,18 @@ public sealed interface Approval {
     enum Demand {
         /** The receipt shows a decision on the topic. */
         TOPIC,
-        /** Its electors, groups and thresholds are exactly the policy's. */
-        ELECTORS,
-        /** Its quorum and weighting are the policy's. */
-        RULE,
-        /** The policy's opener, if it has one, opened it. */
-        OPENER,
-        /** It is closed. This is the only demand on an existing decision that a later receipt may still meet. */
-        CLOSED,
-        /** Its result is the expected value. */
+        /** The decision is signed, and not pruned. */
+        SIGNED,
+        /** The caller's subjects are among those of the request, and there is one if the request has any. */
+        SUBJECT,
+        /** The validity of the request has not ended by the caller's clock. */
+        VALIDITY,
+        /** The decision is decided for the expected value. */
         RESULT,
-        /** Each vote for the result was made with a key that the policy accepts for its elector. */
-        KEYS;
+        /** Enough votes count. */
+        SIGNATURES,
+        /** The receipt is as recent as the caller demands. */
+        AGE;
 
         /** A stable name for programs: in lower case. */
         public String id() {

@@ -1,83 +1,121 @@
 package io.quorate.client;
 
-import io.quorate.api.json.Doc;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.json.Values;
-import io.quorate.api.text.Quoted;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * What a relying party demands of an approval (verifying.md, Policies). {@link PolicyVerifier} checks receipts against
- * it. The constructor throws {@link IllegalArgumentException} for demands that contradict each other or prove nothing.
+ * Whose signatures a relying party demands for an approval (approvals.md, Policies). {@link PolicyVerifier} checks
+ * receipts against it. The constructor throws {@link IllegalArgumentException} for demands that contradict each other.
+ * Immutable.
  *
- * @param electorate exactly these electors, or groups with their thresholds, by their full names
- * @param opener the key that must have opened the decision
- * @param keys the keys by which electors approve; an elector may have several. One without any is whoever its member says
+ * @param groups the approvers, for example one group for each organisation
+ * @param minGroups how many groups must approve
+ * @param perGroup how many of a group's approvers must sign for it to approve
  * @param trusted a block that the receipt must lead from
  */
-public record Policy(
-        ChainId chain,
-        Electorate electorate,
-        QuorumKind quorum,
-        Weighting weighting,
-        Optional<PublicKey> opener,
-        List<ElectorKey> keys,
-        Optional<Pin> trusted) {
+public record Policy(ChainId chain, List<List<Approver>> groups, int minGroups, int perGroup, Optional<Pin> trusted) {
     /** Maximum length of a policy file, in bytes. */
     public static final int MAX_BYTES = 1 << 20;
 
-    /** A key of an elector, or its address. */
-    public record ElectorKey(
-            @Doc("an elector's full name") String elector,
-            @Doc("its key or address") PublicKey key) {}
+    /** Maximum number of approvers, including those who have left. */
+    public static final int MAX_APPROVERS = 1000;
 
     public Policy {
-        if (electorate instanceof Electorate.Open) {
-            throw new IllegalArgumentException("a policy names its electors");
+        groups = groups.stream().map(List::copyOf).toList();
+        List<Approver> approvers = groups.stream().flatMap(List::stream).toList();
+        if (approvers.isEmpty() || approvers.size() > MAX_APPROVERS) {
+            throw new IllegalArgumentException("a policy has 1 to " + MAX_APPROVERS + " approvers");
         }
-        if (quorum == QuorumKind.PLURALITY) {
-            throw new IllegalArgumentException("a plurality is no approval: one vote can win it");
+        if (minGroups < 1 || minGroups > groups.size()) {
+            throw new IllegalArgumentException(
+                    "minGroups is from 1 to " + groups.size() + ", the number of groups, not " + minGroups);
         }
-        var unused =
-                new OpenDecision("any", new DecisionRules(electorate, quorum, weighting, BallotRule.withoutDeadline()));
-        keys = List.copyOf(keys);
-        List<String> electors = electorate.instances();
-        for (ElectorKey pinned : keys) {
-            // A misspelt name would leave the real elector unpinned.
-            if (!electors.contains(pinned.elector())) {
-                throw new IllegalArgumentException("keys: " + Quoted.of(pinned.elector()) + " is not an elector");
+        int smallest = groups.stream().mapToInt(List::size).min().orElseThrow();
+        if (perGroup < 1 || perGroup > smallest) {
+            throw new IllegalArgumentException(
+                    "perGroup is from 1 to " + smallest + ", the size of the smallest group, not " + perGroup);
+        }
+        requireDistinct(approvers);
+    }
+
+    /** Otherwise one person could count twice. */
+    private static void requireDistinct(List<Approver> approvers) {
+        Set<String> names = new HashSet<>();
+        Map<PublicKey, String> holders = new HashMap<>();
+        for (Approver approver : approvers) {
+            if (!names.add(approver.name())) {
+                throw new IllegalArgumentException("approver " + approver.name() + " is named twice");
+            }
+            for (Approver.Key key : approver.keys()) {
+                String holder = holders.computeIfAbsent(key.key().material(), unused -> approver.name());
+                if (!holder.equals(approver.name())) {
+                    throw new IllegalArgumentException("approvers " + holder + " and " + approver.name()
+                            + " have the same key, " + key.key().fingerprint() + ": each needs a key of their own");
+                }
             }
         }
     }
 
-    /** The rules that open a decision by this policy. */
-    public DecisionRules rules(BallotRule ballot) {
-        return new DecisionRules(electorate, quorum, weighting, ballot);
+    /** The approver of this full name. */
+    public Optional<Approver> approver(String name) {
+        return groups.stream()
+                .flatMap(List::stream)
+                .filter(approver -> approver.name().equals(name))
+                .findFirst();
     }
 
-    /** Whether the policy accepts this key for an elector. */
-    boolean accepts(String elector, PublicKey key) {
-        List<PublicKey> pinned = keys.stream()
-                .filter(each -> each.elector().equals(elector))
-                .map(each -> each.key().address())
+    /** The number of groups in which at least {@link #perGroup} approvers pass a test. */
+    public int groupsWith(Predicate<Approver> test) {
+        return (int) groups.stream()
+                .filter(group -> group.stream().filter(test).count() >= perGroup)
+                .count();
+    }
+
+    /**
+     * The rules with which to open a request by this policy. Approvers whose keys have all ended are no electors.
+     *
+     * @param deadline the end of voting
+     * @throws IllegalArgumentException if too few approvers remain, or more than a decision can have
+     */
+    public DecisionRules rules(Instant now, Optional<BlockTime> deadline) {
+        List<List<String>> electors = groups.stream()
+                .map(group -> group.stream()
+                        .filter(approver -> approver.canSignFrom(now))
+                        .map(Approver::name)
+                        .toList())
+                .filter(group -> group.size() >= perGroup)
                 .toList();
-        return pinned.isEmpty() || pinned.contains(key.address());
+        if (electors.size() < minGroups) {
+            throw new IllegalArgumentException("the policy needs " + minGroups + " groups, but only " + electors.size()
+                    + " still have enough approvers with a valid key");
+        }
+        return new DecisionRules(
+                new Electorate.Grouped(electors, minGroups, perGroup),
+                QuorumKind.GROUPS,
+                Weighting.EQUAL,
+                new BallotRule.Open(deadline));
     }
 
     /** The same policy, with a trusted block. */
     public Policy trusting(Pin block) {
-        return new Policy(chain, electorate, quorum, weighting, opener, keys, Optional.of(block));
+        return new Policy(chain, groups, minGroups, perGroup, Optional.of(block));
     }
 
     /**
@@ -89,61 +127,11 @@ public record Policy(
         if (json.length > MAX_BYTES) {
             throw new IllegalArgumentException("larger than " + MAX_BYTES + " bytes");
         }
-        Form form = Json.parse(Json.read(json), Form.class);
-        return new Policy(
-                form.chain,
-                form.electorate(),
-                QuorumKind.valueOf(form.quorum.toUpperCase(Locale.ROOT)),
-                Weighting.valueOf(form.weighting.orElse("equal").toUpperCase(Locale.ROOT)),
-                form.opener,
-                form.keys.orElse(List.of()),
-                form.trusted.map(Pin::parse));
+        return Json.parse(Json.read(json), PolicyFile.class).policy();
     }
 
-    private record Form(
-            @Doc("the chain id") ChainId chain,
-
-            @Doc("full names") @Values(min = 1, max = Electorate.MAX_SIZE)
-            Optional<List<String>> electors,
-
-            @Doc("groups of full names") @Values(min = 1, max = Electorate.Grouped.MAX_INSTANCES)
-            Optional<List<Group>> groups,
-
-            @Doc("the rule") @Values(oneOf = {"majority", "supermajority", "groups"})
-            String quorum,
-
-            @Doc("default: equal") @Values(oneOf = {"equal", "stake", "effective"})
-            Optional<String> weighting,
-
-            @Doc("groups that a value needs; default: all") @Values(min = 1)
-            Optional<Integer> minGroups,
-
-            @Doc("votes that make a group count; default: 1") @Values(min = 1)
-            Optional<Integer> perGroup,
-
-            @Doc("the opener's key or address") Optional<PublicKey> opener,
-
-            @Doc("keys of electors") @Values(min = 1, max = 4 * Electorate.MAX_SIZE)
-            Optional<List<ElectorKey>> keys,
-
-            @Doc("HEIGHT:ID") Optional<String> trusted) {
-        Electorate electorate() {
-            if (electors.isPresent() == groups.isPresent()) {
-                throw new IllegalArgumentException("specify either electors or groups");
-            }
-            if (groups.isPresent()) {
-                List<List<String>> all =
-                        groups.get().stream().map(Group::electors).toList();
-                return new Electorate.Grouped(all, minGroups.orElse(all.size()), perGroup.orElse(1));
-            }
-            if (minGroups.isPresent() || perGroup.isPresent()) {
-                throw new IllegalArgumentException("minGroups and perGroup require groups");
-            }
-            return new Electorate.Listed(electors.orElseThrow());
-        }
+    /** The content of a policy file, which {@link #parse} reads. */
+    public ObjectNode toJson() {
+        return Json.of(PolicyFile.of(this));
     }
-
-    private record Group(
-            @Values(min = 1, max = Electorate.Grouped.MAX_INSTANCES)
-            List<String> electors) {}
 }

@@ -2,27 +2,29 @@ package io.quorate.client;
 
 import io.quorate.api.text.Quoted;
 import io.quorate.client.Approval.Demand;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.LedgerQueries.DecisionView;
-import io.quorate.modules.decisions.Rules;
+import io.quorate.modules.LedgerQueries.SignedView;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
-import java.util.Locale;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks offline whether a receipt proves an approval by a policy (verifying.md, Policies). Topic and value come from the
- * caller, never from the receipt. Malformed receipts are refused without an exception. Thread-safe.
+ * Checks offline whether a receipt proves an approval by a policy (approvals.md, Evaluation). It verifies the approvers'
+ * own signatures, so even all validators together cannot forge an approval. Malformed receipts are refused without an
+ * exception. Thread-safe.
  */
 public final class PolicyVerifier {
     private final OfflineVerifier receipts;
     private final Policy policy;
+    private final VoteJudge judge;
 
     /**
      * Creates the verifier of a policy.
      *
-     * @throws IllegalArgumentException if the policy is for another chain
+     * @throws IllegalArgumentException if the policy is for another chain, or the chain's scheme is unknown
      */
     public PolicyVerifier(Genesis genesis, Policy policy) {
         if (!policy.chain().equals(genesis.chain())) {
@@ -32,103 +34,53 @@ public final class PolicyVerifier {
         }
         this.receipts = new OfflineVerifier(genesis);
         this.policy = policy;
+        this.judge =
+                new VoteJudge(genesis, SignatureSchemes.byId(genesis.scheme()).orElseThrow(), policy);
     }
 
-    /**
-     * Checks the content of a receipt file, as JSON or protobuf.
-     *
-     * @param topic the decision's full topic
-     */
-    public Approval verify(byte[] receipt, String topic, String expected) {
-        return judge(receipts.verify(receipt, policy.trusted()), topic, expected);
+    /** Checks the content of a receipt file, as JSON or protobuf. */
+    public Approval verify(byte[] receipt, Expectation expected) {
+        return evaluate(receipts.verify(receipt, policy.trusted()), expected);
     }
 
     /** Checks a receipt that a node sent. Ask for one that begins at the policy's trusted block, if it has one. */
-    public Approval verify(Receipt receipt, String topic, String expected) {
-        return judge(receipts.verify(receipt, policy.trusted()), topic, expected);
+    public Approval verify(Receipt receipt, Expectation expected) {
+        return evaluate(receipts.verify(receipt, policy.trusted()), expected);
     }
 
-    private Approval judge(Outcome outcome, String topic, String expected) {
+    private Approval evaluate(Outcome outcome, Expectation expected) {
         if (!(outcome instanceof Outcome.Proven proof)) {
             return new Approval.Unproven((Outcome.Unproven) outcome);
         }
-        if (!new About.Decision(topic).fits(proof.claim())) {
-            return new Approval.NotMet(proof, Demand.TOPIC, "the receipt is not of the decision " + Quoted.of(topic));
+        String topic = Quoted.of(expected.topic());
+        if (!new About.Decision(expected.topic()).fits(proof.claim())) {
+            return noDecision(proof, "the receipt is not of the decision " + topic, false);
         }
-        Optional<DecisionView> decision;
+        Optional<DecisionView> found;
         try {
-            decision = ProvenDecision.of(proof);
+            found = ProvenDecision.of(proof);
         } catch (IllegalArgumentException e) {
-            return new Approval.NotMet(
-                    proof,
-                    Demand.TOPIC,
-                    "this version cannot read the decision " + Quoted.of(topic) + ": update quorate");
+            return noDecision(
+                    proof, "the decision " + topic + " is malformed, or needs a newer version of quorate", false);
         }
-        if (decision.isEmpty()) {
-            return new Approval.NotMet(proof, Demand.TOPIC, "there is no decision " + Quoted.of(topic));
+        if (found.isEmpty()) {
+            return noDecision(proof, "the decision " + topic + " has not been opened", true);
         }
-        return opening(proof, decision.get()).orElseGet(() -> result(proof, decision.get(), expected));
+        DecisionView decision = found.get();
+        if (decision.signed().isEmpty()) {
+            String reason = decision.pruned()
+                    ? "the decision was pruned, so it holds no signatures"
+                    : "the decision is not signed, so it holds only the validators' word that somebody voted";
+            return new Approval.NotMet(proof, Demand.SIGNED, reason, false, found, List.of());
+        }
+        SignedView signed = decision.signed().get();
+        List<JudgedVote> votes = signed.ballots().stream()
+                .map(ballot -> judge.judge(ballot, signed.request(), expected))
+                .toList();
+        return new PolicyEvaluation(policy, expected, proof, decision, signed, votes).result();
     }
 
-    /** The first demand that the opening does not meet. */
-    private Optional<Approval> opening(Outcome.Proven proof, DecisionView decision) {
-        Rules rules = decision.rules();
-        if (!rules.hasElectorate(policy.electorate())) {
-            return Optional.of(new Approval.NotMet(
-                    proof,
-                    Demand.ELECTORS,
-                    rules.isListed()
-                            ? "its electors, groups or thresholds are not the policy's"
-                            : "it has no list of electors: the first " + rules.totalInstances() + " to vote decide"));
-        }
-        if (rules.quorum() != policy.quorum() || rules.weighting() != policy.weighting()) {
-            return Optional.of(new Approval.NotMet(
-                    proof,
-                    Demand.RULE,
-                    "its rule is " + word(rules.quorum()) + " with " + word(rules.weighting()) + " weights, not "
-                            + word(policy.quorum()) + " with " + word(policy.weighting()) + " weights"));
-        }
-        PublicKey opener = decision.opening().opener().address();
-        return policy.opener()
-                .map(PublicKey::address)
-                .filter(demanded -> !demanded.equals(opener))
-                .map(demanded -> new Approval.NotMet(
-                        proof, Demand.OPENER, "it was opened by " + opener.toHex() + ", not by " + demanded.toHex()));
-    }
-
-    private Approval result(Outcome.Proven proof, DecisionView decision, String expected) {
-        if (!decision.status().isClosed()) {
-            return new Approval.NotMet(proof, Demand.CLOSED, "it is still " + decision.status());
-        }
-        if (!decision.result().equals(Optional.of(expected))) {
-            return new Approval.NotMet(
-                    proof,
-                    Demand.RESULT,
-                    decision.result()
-                            .map(value -> "it is decided: " + Quoted.of(value) + ", not " + Quoted.of(expected))
-                            .orElseGet(() -> "it closed without a result: " + decision.status()));
-        }
-        if (decision.pruned() && !policy.keys().isEmpty()) {
-            return new Approval.NotMet(
-                    proof,
-                    Demand.KEYS,
-                    "its votes were pruned, so their keys cannot be checked: use a receipt from before the pruning");
-        }
-        // Votes for other values and votes without weight add nothing to the result, so a wrong key among them is no
-        // veto.
-        return decision.votes().stream()
-                .filter(vote -> vote.value().equals(expected) && vote.weight() > 0)
-                .filter(vote -> !policy.accepts(vote.instance(), vote.key()))
-                .findFirst()
-                .<Approval>map(vote -> new Approval.NotMet(
-                        proof,
-                        Demand.KEYS,
-                        vote.instance() + " voted with the key " + vote.key().toHex()
-                                + ", which the policy does not name for it"))
-                .orElseGet(() -> new Approval.Approved(proof, decision));
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
+    private static Approval noDecision(Outcome.Proven proof, String reason, boolean pending) {
+        return new Approval.NotMet(proof, Demand.TOPIC, reason, pending, Optional.empty(), List.of());
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.modules.LedgerQueries;
 import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Receipt;
@@ -31,6 +32,16 @@ public final class ProvenDecision {
         // An entry that the receipt lacks is unknown, not absent.
         LedgerQueries queries = new LedgerQueries(key -> Optional.ofNullable(state.get(key))
                 .orElseThrow(() -> new IllegalArgumentException("the receipt lacks a part of the decision")));
-        return queries.decision(entry.name(), proven.under().time());
+        try {
+            Optional<DecisionView> decision =
+                    queries.decision(entry.name(), proven.under().time());
+            // A malicious quorum can sign any state, also one that no execution leads to.
+            if (decision.flatMap(DecisionView::signed).isPresent()) {
+                VoteStatement.requireTopic(entry.name());
+            }
+            return decision;
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException("the weights of the decision overflow", e);
+        }
     }
 }

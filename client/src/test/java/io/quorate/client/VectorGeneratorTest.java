@@ -17,7 +17,6 @@ class VectorGeneratorTest {
         new EncodingVectors(out).generate();
         new ReceiptVectors(out).generate();
         new ForgedVectors(out).generate();
-        new PolicyVectors(out).generate();
 
         Path written = Path.of("target/vectors");
         for (String name : out.write(written)) {

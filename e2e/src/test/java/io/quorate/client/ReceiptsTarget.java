@@ -13,7 +13,6 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.e2e.fuzz.FuzzTarget;
 import io.quorate.e2e.fuzz.Oracles;
-import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.codec.StoredForms;
@@ -26,6 +25,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class ReceiptsTarget implements FuzzTarget {
         chain.block(transaction(DevelopmentKeys.ALICE.operator().signer(), chain.registration("alice/ann", SENDER)));
         executed = transaction(
                 SENDER,
-                new QuorumOperation.OpenDecision(TOPIC, policy.rules(BallotRule.withoutDeadline())),
+                new QuorumOperation.OpenDecision(TOPIC, policy.rules(Instant.EPOCH, Optional.empty())),
                 new QuorumOperation.CastVote("alice/ann", TOPIC, "yes", Optional.empty()),
                 new KvOperation.PutValue("alice/k", Bytes.ofText("v"), Optional.empty()));
         Transaction join = transaction(DevelopmentKeys.DAVE.operator().signer(), chain.join(DevelopmentKeys.DAVE));
@@ -59,7 +59,10 @@ public final class ReceiptsTarget implements FuzzTarget {
         chain.endEpoch();
         chain.pause(Duration.ofMinutes(3));
         approval = chain.receipt(LedgerEntries.DECISION, TOPIC);
-        require(gate.verify(approval, TOPIC, "yes") instanceof Approval.Approved, "the decision meets its policy");
+        require(
+                gate.verify(approval, new Expectation(TOPIC, "yes", List.of(), Instant.EPOCH, Optional.empty()))
+                        instanceof Approval.Approved,
+                "the decision meets its policy");
     }
 
     /** With a fixed salt: the corpus must meet the same blocks in every process. */
@@ -116,11 +119,11 @@ public final class ReceiptsTarget implements FuzzTarget {
     private boolean isPolicy(byte[] input) {
         Optional<Policy> other = decoded(() -> Policy.parse(input));
         other.flatMap(read -> decoded(() -> new PolicyVerifier(chain.genesis, read)))
-                .filter(check -> check.verify(approval, TOPIC, "yes") instanceof Approval.Approved)
-                .ifPresent(check -> require(
-                        other.get().electorate().equals(policy.electorate())
-                                && other.get().quorum() == policy.quorum(),
-                        "a policy with other rules is not met"));
+                .filter(check -> check.verify(
+                                approval, new Expectation(TOPIC, "yes", List.of(), Instant.EPOCH, Optional.empty()))
+                        instanceof Approval.Approved)
+                .ifPresent(check ->
+                        require(other.get().chain().equals(policy.chain()), "a policy with other rules is not met"));
         return other.isPresent();
     }
 
@@ -136,7 +139,10 @@ public final class ReceiptsTarget implements FuzzTarget {
                 Arrays.equals(
                         StoredForms.encode(ReceiptJson.read(ReceiptJson.write(receipt))), StoredForms.encode(receipt)),
                 "both forms hold the same receipt");
-        require(!(gate.verify(receipt, TOPIC, "no") instanceof Approval.Approved), "no other value is approved");
+        require(
+                !(gate.verify(receipt, new Expectation(TOPIC, "no", List.of(), Instant.EPOCH, Optional.empty()))
+                        instanceof Approval.Approved),
+                "no other value is approved");
         Statement.of(proven, verifier.schemas()).lines().forEach(Oracles::requirePrintable);
         return true;
     }

@@ -5,6 +5,7 @@ import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.modules.approvals.Request;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.ballots.SealedBallot;
 import io.quorate.modules.decisions.Decision;
@@ -13,6 +14,8 @@ import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Opening;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.decisions.Rules;
+import io.quorate.modules.decisions.SignedBallot;
+import io.quorate.modules.decisions.SignedDecisions;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.values.KvModule;
@@ -49,6 +52,7 @@ public record LedgerQueries(ReadableState state) {
      * @param result the decided value, if there is one
      * @param closing the block that closed the decision, if one has
      * @param pruned whether the votes were dropped
+     * @param signed what a signed decision has in addition; empty for any other, and after pruning
      */
     public record DecisionView(
             String topic,
@@ -62,12 +66,25 @@ public record LedgerQueries(ReadableState state) {
             List<Tally> tally,
             Optional<String> result,
             Optional<Decision.Closing> closing,
-            boolean pruned) {
+            boolean pruned,
+            Optional<SignedView> signed) {
         public DecisionView {
             votes = List.copyOf(votes);
             sealedBallots = List.copyOf(sealedBallots);
             electors = List.copyOf(electors);
             tally = List.copyOf(tally);
+        }
+    }
+
+    /**
+     * The request and the ballots of a signed decision.
+     *
+     * @param ballots all votes in ledger order, also the late and withdrawn ones that the decision's tally lacks
+     * @param takesVotes whether electors that have not voted still may
+     */
+    public record SignedView(Request request, List<SignedBallot> ballots, boolean takesVotes) {
+        public SignedView {
+            ballots = List.copyOf(ballots);
         }
     }
 
@@ -83,7 +100,19 @@ public record LedgerQueries(ReadableState state) {
             int voteCount,
             Optional<String> result,
             Optional<Decision.Closing> closing,
-            boolean pruned) {}
+            boolean pruned) {
+        public static DecisionSummary of(Decision decision, BlockTime now) {
+            return new DecisionSummary(
+                    decision.topic(),
+                    decision.status(now),
+                    decision.rules(),
+                    decision.opening(),
+                    decision.voteCount(),
+                    decision.result(now),
+                    decision.closing(),
+                    decision.pruned());
+        }
+    }
 
     /** A value of the store: its owner, and where it was last written. */
     public record ValueView(String key, Bytes value, PublicKey owner, Height height) {}
@@ -135,7 +164,7 @@ public record LedgerQueries(ReadableState state) {
         long number = tables().getOrDefault(QuorumTables.TOTALS, "").getDecisions() - 1 - skip;
         for (; number >= 0 && page.size() < Math.min(limit, MAX_PAGE); number--) {
             page.add(Decisions.at(tables(), number)
-                    .map(decision -> summaryOf(decision, now))
+                    .map(decision -> DecisionSummary.of(decision, now))
                     .orElseThrow(() -> new IllegalStateException("a decision of the order is missing")));
         }
         return page;
@@ -158,12 +187,19 @@ public record LedgerQueries(ReadableState state) {
     }
 
     private DecisionView view(Decision decision, BlockTime now) {
-        List<QuorumProto.Ballot> ballots = Decisions.ballots(tables(), decision);
+        Optional<SignedView> signed = SignedDecisions.request(tables(), decision)
+                .map(request -> new SignedView(
+                        request, SignedDecisions.ballots(tables(), decision, now), decision.takesSignedVotes(now)));
+        List<QuorumProto.Ballot> ballots = signed.isPresent() ? List.of() : Decisions.ballots(tables(), decision);
         List<SealedBallot> sealed = decision.rules().isSecret()
                 ? ballots.stream().map(SealedBallot::of).toList()
                 : List.of();
-        List<Ballot> votes =
-                ballots.stream().flatMap(ballot -> Ballot.of(ballot).stream()).toList();
+        List<Ballot> votes = signed.isPresent()
+                ? signed.get().ballots().stream()
+                        .filter(SignedBallot::isInTally)
+                        .map(SignedBallot::vote)
+                        .toList()
+                : ballots.stream().flatMap(ballot -> Ballot.of(ballot).stream()).toList();
         Map<String, Long> weights = new LinkedHashMap<>();
         votes.forEach(vote -> weights.merge(vote.value(), vote.weight(), Math::addExact));
         List<Tally> tally = new ArrayList<>();
@@ -173,26 +209,16 @@ public record LedgerQueries(ReadableState state) {
                 decision.status(now),
                 decision.rules(),
                 decision.opening(),
-                decision.voteCount(),
+                // The stored count still includes the votes of keys that were stolen since the last recount.
+                signed.isPresent() ? votes.size() : decision.voteCount(),
                 votes,
                 sealed,
                 Decisions.electors(tables(), decision),
                 tally,
                 decision.result(now),
                 decision.closing(),
-                decision.pruned());
-    }
-
-    private static DecisionSummary summaryOf(Decision decision, BlockTime now) {
-        return new DecisionSummary(
-                decision.topic(),
-                decision.status(now),
-                decision.rules(),
-                decision.opening(),
-                decision.voteCount(),
-                decision.result(now),
-                decision.closing(),
-                decision.pruned());
+                decision.pruned(),
+                signed);
     }
 
     private StateReader tables() {

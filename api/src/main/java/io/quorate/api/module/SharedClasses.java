@@ -5,6 +5,10 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.proto.ChainProto;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.ssh.SshPublicKey;
+import io.quorate.crypto.ssh.SshSignature;
+import io.quorate.modules.approvals.Request;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.proto.QuorumProto;
@@ -30,6 +34,7 @@ final class SharedClasses {
                     Message.class,
                     ChainModule.class,
                     ChainProto.class,
+                    Request.class,
                     Ballot.class,
                     Decisions.class,
                     QuorumModule.class,
@@ -47,6 +52,9 @@ final class SharedClasses {
                     Height.class,
                     ModuleSpec.class,
                     PublicKey.class,
+                    Signature.class,
+                    SshPublicKey.class,
+                    SshSignature.class,
                     TransactionId.class,
                     TransactionResult.class)
             .map(Class::getName)

@@ -2,6 +2,7 @@ package io.quorate.api.receipt;
 
 import com.google.protobuf.Empty;
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.window.Periods;
@@ -9,6 +10,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.LedgerQueries;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.QuorumTables;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.receipt.EntryNames;
@@ -17,9 +19,9 @@ import io.quorate.protocol.types.Receipt;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Maps the kinds and names of entries in receipts to state keys. A kind is {@code module/table}, or one of the constants. */
 public final class LedgerEntries implements EntryNames {
@@ -35,6 +37,9 @@ public final class LedgerEntries implements EntryNames {
     /** A part of a decision: a vote or commitment, by the decision's number, a slash and the instance. */
     public static final String BALLOT = "ballot";
 
+    /** A part of a signed decision: its request, by the decision's number. */
+    public static final String REQUEST = "request";
+
     /** The recently executed transactions. There is one entry of this kind; its name is empty. */
     public static final String EXECUTED = "executed";
 
@@ -46,6 +51,7 @@ public final class LedgerEntries implements EntryNames {
                 case KEY -> Optional.of(LedgerQueries.valueKey(name));
                 case ELECTORS -> TableKeys.find(QuorumTables.ELECTORATES, name);
                 case BALLOT -> TableKeys.find(QuorumTables.BALLOTS, name);
+                case REQUEST -> TableKeys.find(QuorumTables.REQUESTS, name);
                 case EXECUTED -> name.isEmpty() ? Optional.of(ChainQueries.executedKey()) : Optional.empty();
                 default -> ofTable(kind.split("/", -1), name);
             };
@@ -63,17 +69,16 @@ public final class LedgerEntries implements EntryNames {
         }
     }
 
-    /** A decision refers to its electors and its latest ballot, and each ballot to the one before. */
+    /**
+     * A decision refers to its request, its electors and its latest ballot, and each ballot to the one before. A signed
+     * ballot also refers to the record of its key, which says whether that key was stolen.
+     */
     @Override
     public List<Reference> references(Reference entry, byte[] value) {
         try {
             return switch (entry.kind()) {
                 case DECISION -> partsOf(Decision.fromBytes(value));
-                case BALLOT ->
-                    ballot(
-                                    entry.name().split("/", 2)[0],
-                                    QuorumTables.BALLOTS.decode(value).getPreviousVoter())
-                            .toList();
+                case BALLOT -> partsOf(entry.name().split("/", 2)[0], QuorumTables.BALLOTS.decode(value));
                 default -> List.of();
             };
         } catch (IllegalArgumentException e) {
@@ -86,13 +91,32 @@ public final class LedgerEntries implements EntryNames {
             return List.of();
         }
         String number = Long.toString(decision.opening().number());
-        Stream<Reference> electors =
-                decision.rules().isListed() ? Stream.of(new Reference(ELECTORS, number)) : Stream.empty();
-        return Stream.concat(electors, ballot(number, decision.lastVoter())).toList();
+        List<Reference> parts = new ArrayList<>();
+        if (decision.isSigned()) {
+            parts.add(new Reference(REQUEST, number));
+        }
+        if (decision.rules().isListed()) {
+            parts.add(new Reference(ELECTORS, number));
+        }
+        addBallot(parts, number, decision.lastVoter());
+        return parts;
     }
 
-    private static Stream<Reference> ballot(String number, String voter) {
-        return voter.isEmpty() ? Stream.empty() : Stream.of(new Reference(BALLOT, number + "/" + voter));
+    private static List<Reference> partsOf(String number, QuorumProto.Ballot ballot) {
+        List<Reference> parts = new ArrayList<>();
+        if (ballot.hasSigned()) {
+            parts.add(new Reference(
+                    InstanceKey.TABLE.toString(),
+                    HexFormat.of().formatHex(ballot.getKey().toByteArray())));
+        }
+        addBallot(parts, number, ballot.getPreviousVoter());
+        return parts;
+    }
+
+    private static void addBallot(List<Reference> parts, String number, String voter) {
+        if (!voter.isEmpty()) {
+            parts.add(new Reference(BALLOT, number + "/" + voter));
+        }
     }
 
     /**

@@ -29,7 +29,10 @@ public record DecisionJson(
         Optional<List<TallyJson>> tally,
 
         @Doc("number of values with votes") Optional<Integer> tallyCount,
-        Ended ended) {
+        Ended ended,
+
+        @Doc("the request and the signed votes of a signed decision, unless it is pruned")
+        Optional<SignedJson> signed) {
     /** Maximum number of votes, commitments or electors in one response. */
     public static final int PAGE = 100;
 
@@ -45,7 +48,8 @@ public record DecisionJson(
                 DecisionPage.of(decision, offset, limit),
                 Optional.of(DecisionPage.tally(decision)),
                 Optional.of(decision.tally().size()),
-                Ended.of(decision.result(), decision.closing(), decision.pruned()));
+                Ended.of(decision.result(), decision.closing(), decision.pruned()),
+                decision.signed().map(SignedJson::of));
     }
 
     /** Converts a decision with all its votes. The result may exceed a page, so it is no answer to a call. */
@@ -55,7 +59,7 @@ public record DecisionJson(
         while (all.nextOffset().isPresent()) {
             all = all.followedBy(DecisionPage.of(decision, all.nextOffset().orElseThrow(), PAGE));
         }
-        return new DecisionJson(first.opened, all, first.tally, first.tallyCount, first.ended);
+        return new DecisionJson(first.opened, all, first.tally, first.tallyCount, first.ended, first.signed);
     }
 
     /** The first members of a decision. */

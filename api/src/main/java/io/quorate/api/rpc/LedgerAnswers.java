@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -71,11 +72,65 @@ public final class LedgerAnswers {
 
     public record Instance(
             @Doc("its id") String instanceId,
-            @Doc("the key that votes for it") PublicKey publicKey,
+            @Doc("the address of the key that votes for it") PublicKey publicKey,
+
+            @Doc("that key as a policy names it: the line of an SSH public key, or the address of a post-quantum key")
+            String voterKey,
+
+            @Doc("the SSH fingerprint of that key, or its address if it is post-quantum")
+            String fingerprint,
+
+            @Doc("whether it was registered as an SSH key, which only signs statements and sends no transactions")
+            boolean ssh,
 
             @Doc("the prefixes under which it may write") List<String> prefixes,
             @Doc("whether its key is revoked") boolean revoked,
+
+            @Doc("the block time at which its key was revoked as stolen")
+            Optional<BlockTime> stolenTimeMillis,
+
             @Doc("its vote on the requested decision") Optional<DecisionJson.VoteJson> vote) {}
+
+    public record Instances(
+            @Doc("this page of instances") @Values(max = DecisionJson.PAGE)
+            List<Instance> instances,
+
+            @Doc("pass it as after to get the next page; omitted on the last")
+            Optional<String> next,
+
+            @Doc(AsOf.DOC) AsOf asOf) {}
+
+    public record DecisionList(
+            @Doc("this page of decisions") @Values(max = DecisionJson.PAGE)
+            List<ListedDecision> decisions,
+
+            @Doc("pass it as after to get the next page; omitted on the last")
+            Optional<String> next,
+
+            @Doc(AsOf.DOC) AsOf asOf) {}
+
+    public record ListedDecision(
+            DecisionJson.Line line,
+            @Doc("the member that opened it") String openerMember,
+            @Doc("the time of the block that opened it") BlockTime openedTimeMillis,
+
+            @Doc("block time of the end of voting, or of reveals")
+            Optional<BlockTime> deadlineMillis,
+
+            @Doc("whether it is a signed decision") boolean signed,
+
+            @Doc("the first line of its request's description")
+            Optional<String> title,
+
+            @Doc("with the filter waitingFor, the instance whose vote it lacks")
+            Optional<String> waitingFor) {}
+
+    public record Statement(
+            @Doc("the text to sign, with its last line feed")
+            String statement,
+
+            @Doc("the namespace of its SSH signature") String namespace,
+            @Doc(AsOf.DOC) AsOf asOf) {}
 
     public record Totals(
             @Doc("the chain's name") String chain,

@@ -15,7 +15,10 @@ import io.quorate.chain.proto.MembersProto.RegisterInstance;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.StakingContext;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.ssh.SshPublicKey;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** The calls of the chain's module "members": an operator key registers and revokes its member's instances. */
@@ -29,6 +32,25 @@ public final class InstanceKeyRules {
     public static Operation revoke(String instance) {
         MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
         call.getRevokeInstanceBuilder().setName(instance);
+        return Operation.of(Members.MODULE, call.build());
+    }
+
+    /**
+     * The call that revokes a key of an instance as stolen, which withdraws its signed votes.
+     *
+     * @param earlier the address of a key that the instance had before; empty for its latest key
+     */
+    public static Operation revokeAsStolen(String instance, Optional<PublicKey> earlier) {
+        MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
+        call.getRevokeInstanceBuilder().setName(instance).setStolen(true);
+        earlier.ifPresent(key -> call.getRevokeInstanceBuilder().setKey(Members.bytes(key.address())));
+        return Operation.of(Members.MODULE, call.build());
+    }
+
+    /** The call that registers an instance with an SSH key, or replaces its key by one. */
+    public static Operation register(String instance, SshPublicKey key) {
+        MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
+        call.getRegisterInstanceBuilder().setName(instance).setSshKey(ByteString.copyFrom(key.toBytes()));
         return Operation.of(Members.MODULE, call.build());
     }
 
@@ -66,37 +88,71 @@ public final class InstanceKeyRules {
      */
     public static Function<StakingContext, Result> decode(ByteString encoded) {
         MembersProto.Call call = parse(encoded);
-        RegisterInstance register = call.getRegisterInstance();
         String name = Names.requireFull(
                 "an instance",
                 call.hasRegisterInstance()
-                        ? register.getName()
+                        ? call.getRegisterInstance().getName()
                         : call.getRevokeInstance().getName());
-        if (call.hasRegisterInstance()) {
-            var unused = Members.key(register.getKey());
-            requirePrefixes(register.getPrefixesList());
-        }
+        BiConsumer<StakingContext, Member> change = call.hasRegisterInstance()
+                ? registration(call.getRegisterInstance())
+                : revocation(call.getRevokeInstance());
         return context -> {
             Member member = Governance.operatorsMember(context);
             if (!context.sender().owns(name)) {
                 throw MemberFailures.FOREIGN_NAME.reject(name, member.getName());
             }
-            if (call.hasRegisterInstance()) {
-                PublicKey key = Governance.requirePossession(
-                        context,
-                        register.getKey(),
-                        register.getProof(),
-                        member.getName(),
-                        Members.key(member.getOwner()),
-                        Role.INSTANCE);
-                context.registry().registerInstance(name, key, register.getPrefixesList());
-            } else {
-                Sender key = context.members()
-                        .instance(name)
-                        .orElseThrow(() -> MemberFailures.UNKNOWN_INSTANCE.reject(name));
-                context.registry().revokeKey(member.getName(), key.address());
-            }
+            change.accept(context, member);
             return Result.of(Members.MODULE, Empty.getDefaultInstance());
+        };
+    }
+
+    private static BiConsumer<StakingContext, Member> registration(RegisterInstance call) {
+        if (!call.getSshKey().isEmpty()) {
+            return sshRegistration(call);
+        }
+        var unused = Members.key(call.getKey());
+        requirePrefixes(call.getPrefixesList());
+        return (context, member) -> {
+            PublicKey key = Governance.requirePossession(
+                    context,
+                    call.getKey(),
+                    call.getProof(),
+                    member.getName(),
+                    Members.key(member.getOwner()),
+                    Role.INSTANCE);
+            context.registry().registerInstance(call.getName(), key, call.getPrefixesList());
+        };
+    }
+
+    /** An SSH key needs no proof of possession, because it is not reserved and each of its statements names the voter. */
+    private static BiConsumer<StakingContext, Member> sshRegistration(RegisterInstance call) {
+        Governance.require(
+                call.getKey().isEmpty() && call.getProof().isEmpty() && call.getPrefixesCount() == 0,
+                "an SSH key sends no transactions, so it has no other key, no proof and no prefixes");
+        SshPublicKey key = SshPublicKey.decode(call.getSshKey().toByteArray());
+        return (context, member) -> {
+            context.chargeSignatures(1);
+            if (!key.isValid()) {
+                throw MemberFailures.INVALID_SSH_KEY.reject();
+            }
+            context.registry().registerInstance(call.getName(), key);
+        };
+    }
+
+    private static BiConsumer<StakingContext, Member> revocation(MembersProto.RevokeInstance call) {
+        String name = call.getName();
+        if (call.getStolen()) {
+            Optional<PublicKey> earlier =
+                    call.getKey().isEmpty() ? Optional.empty() : Optional.of(Members.key(call.getKey()));
+            Governance.require(call.getKey().size() <= PublicKey.ADDRESS_BYTES, "a stolen key is named by its address");
+            return (context, member) -> context.registry()
+                    .revokeAsStolen(name, earlier, context.block().time());
+        }
+        Governance.require(call.getKey().isEmpty(), "only the revocation of a stolen key names the key");
+        return (context, member) -> {
+            Sender key =
+                    context.members().instance(name).orElseThrow(() -> MemberFailures.UNKNOWN_INSTANCE.reject(name));
+            context.registry().revokeKey(member.getName(), key.address());
         };
     }
 }

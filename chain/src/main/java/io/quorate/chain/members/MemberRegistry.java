@@ -1,8 +1,10 @@
 package io.quorate.chain.members;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.UInt32Value;
 import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.proto.MembersProto.FileKey;
 import io.quorate.chain.proto.MembersProto.Instance;
@@ -14,9 +16,12 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.store.TableStore;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -100,17 +105,50 @@ public final class MemberRegistry {
 
     /** Registers an instance, or replaces its key. */
     public void registerInstance(String instance, PublicKey key, List<String> prefixes) {
+        registerInstance(instance, key.address(), Key.newBuilder().addAllPrefixes(prefixes));
+    }
+
+    /** Registers an instance with an SSH key, or replaces its key by one. */
+    public void registerInstance(String instance, SshPublicKey key) {
+        registerInstance(
+                instance,
+                InstanceKey.addressOf(instance, key),
+                Key.newBuilder().setSshKey(ByteString.copyFrom(key.toBytes())));
+    }
+
+    private void registerInstance(String instance, PublicKey address, Key.Builder key) {
         members.instance(instance).ifPresent(this::revoke);
         Member.Builder member = members.require(Names.member(instance).orElseThrow()).toBuilder();
         countActive(member.getInstanceKeysBuilder(), MAX_INSTANCE_KEYS);
-        insert(
-                store(member),
-                key.address(),
-                Key.newBuilder().addRoles(Role.INSTANCE).setInstance(instance).addAllPrefixes(prefixes));
+        insert(store(member), address, key.addRoles(Role.INSTANCE).setInstance(instance));
         tables.put(
                 Members.INSTANCES,
                 instance,
-                Instance.newBuilder().setKey(Members.bytes(key.address())).build());
+                Instance.newBuilder().setKey(Members.bytes(address)).build());
+    }
+
+    /**
+     * Records that a key of an instance was stolen, and revokes it if it is still active. A theft is often noticed only
+     * after the key has been replaced.
+     *
+     * @param earlier the key's address; empty for the instance's latest key
+     */
+    public void revokeAsStolen(String instance, Optional<PublicKey> earlier, BlockTime time) {
+        Instance latest = tables.get(Members.INSTANCES, instance)
+                .orElseThrow(() -> MemberFailures.UNKNOWN_INSTANCE.reject(instance));
+        PublicKey address = earlier.orElseGet(() -> Members.key(latest.getKey()));
+        Key key = tables.get(Members.KEYS, address.toHex())
+                .filter(found -> found.getInstance().equals(instance))
+                .orElseThrow(() -> MemberFailures.NOT_KEY_OF_INSTANCE.reject(address, instance));
+        if (key.hasStolenTime()) {
+            throw MemberFailures.ALREADY_STOLEN.reject(address);
+        }
+        members.sender(address).active().ifPresent(this::revoke);
+        tables.put(
+                Members.KEYS,
+                address.toHex(),
+                key.toBuilder().setRevoked(true).setStolenTime(time.millis()).build());
+        emit("key.stolen", address, key);
     }
 
     /** Counts a new owner or consensus key that the member chose itself. */

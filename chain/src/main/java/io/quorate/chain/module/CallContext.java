@@ -1,6 +1,8 @@
 package io.quorate.chain.module;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
 
@@ -25,4 +27,17 @@ public interface CallContext extends WriteContext {
     boolean mayWrite(String name);
 
     TransactionId transactionId();
+
+    /**
+     * Whether an SSH signature's key has signed this message in this namespace. Charges 400,000 units of work, whatever
+     * the answer. The caller must still check whose key that is.
+     */
+    boolean verifies(SshSignature signature, String namespace, byte[] message);
+
+    /**
+     * Whether a key of Ed25519, or of a scheme that genesis names, has signed this message. Charges for two checks of a
+     * signature (ledger.md, Work), whatever the answer. Begin the message with a tag of your own, so that it cannot be
+     * mistaken for anything else that the key signs.
+     */
+    boolean verifies(PublicKey key, byte[] message, Signature signature);
 }

@@ -4,8 +4,6 @@ import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.work.Price;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
@@ -29,8 +27,7 @@ public record StakingContext(
         List<Event> events) {
     /** Charges for checks of signatures or keys, before they run: a cache or an early failure does not lower the price. */
     public void chargeSignatures(int count) {
-        boolean postQuantum = rules.votes().publicKeyLength() > PublicKey.ADDRESS_BYTES;
-        state.meter().charge(postQuantum ? Price.POST_QUANTUM_SIGNATURE : Price.SIGNATURE, count);
+        state.meter().charge(rules.signaturePrice(), count);
     }
 
     public Members members() {

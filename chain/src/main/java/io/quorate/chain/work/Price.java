@@ -23,7 +23,9 @@ public enum Price {
     /** Checking a signature or a public key, on a chain with Ed25519 keys only. */
     SIGNATURE(100_000),
     /** The same on a chain that accepts post-quantum keys. */
-    POST_QUANTUM_SIGNATURE(400_000);
+    POST_QUANTUM_SIGNATURE(400_000),
+    /** Checking an SSH signature with its key, of whichever type. */
+    SSH_SIGNATURE(400_000);
 
     private final long units;
 

@@ -6,6 +6,7 @@ import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Approval;
+import io.quorate.client.Expectation;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.Policy;
 import io.quorate.crypto.file.SmallFile;
@@ -18,6 +19,8 @@ import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -104,7 +107,14 @@ public final class VerifyCommand implements Callable<Integer> {
         Optional<Policy> policy = policyFile.read(trusted);
         if (policy.isPresent()) {
             Approval approval = PolicyOption.verifier(policy.get(), genesis)
-                    .verify(bytes(file.orElseThrow()), topic.orElseThrow(), expected.orElseThrow());
+                    .verify(
+                            bytes(file.orElseThrow()),
+                            new Expectation(
+                                    topic.orElseThrow(),
+                                    expected.orElseThrow(),
+                                    List.of(),
+                                    Instant.now(),
+                                    Optional.empty()));
             report.print(approval);
             return approval instanceof Approval.Approved ? 0 : 1;
         }

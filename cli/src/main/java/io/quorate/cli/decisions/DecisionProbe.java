@@ -95,7 +95,8 @@ record DecisionProbe(
                     decision.page().followedBy(next.page()),
                     decision.tally(),
                     decision.tallyCount(),
-                    decision.ended());
+                    decision.ended(),
+                    decision.signed());
         }
         return decision;
     }

@@ -15,6 +15,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Approval;
+import io.quorate.client.Expectation;
 import io.quorate.client.Policy;
 import io.quorate.client.PolicyVerifier;
 import io.quorate.node.config.FileErrors;
@@ -24,6 +25,8 @@ import io.quorate.protocol.types.Receipt;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -147,7 +150,7 @@ public final class GateCommand implements Callable<Integer> {
                 file.isPresent(),
                 verifier,
                 receipt -> judge.flatMap(by -> unmet(by, receipt))
-                        .filter(unmet -> unmet.demand() != Approval.Demand.CLOSED)
+                        .filter(unmet -> !unmet.pending())
                         .isPresent());
         DecisionWait.Outcome outcome = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress).until(limit);
 
@@ -181,7 +184,8 @@ public final class GateCommand implements Callable<Integer> {
     }
 
     private Optional<Approval.NotMet> unmet(PolicyVerifier judge, Receipt verified) {
-        Approval approval = judge.verify(verified, topic, expected);
+        Approval approval =
+                judge.verify(verified, new Expectation(topic, expected, List.of(), Instant.now(), Optional.empty()));
         if (approval instanceof Approval.Unproven unproven) {
             throw new IllegalStateException("a verified receipt was refused: " + unproven.refusal());
         }

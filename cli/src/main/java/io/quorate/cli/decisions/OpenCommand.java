@@ -6,7 +6,6 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.module.Operation;
-import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
@@ -14,9 +13,7 @@ import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
-import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
@@ -25,7 +22,6 @@ import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainId;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -48,7 +44,6 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  quorate decision open release-7 --policy policy.json --until 2h",
             "  quorate decision open budget --instances ann,ben,cleo --quorum supermajority --until 1h",
             "  quorate decision open release-7 --group ann,ben --group cleo,dan --group eve --min-groups 2",
             "  quorate decision open chair --secret --total-instances 5 --commits-until 10m --reveals-until 20m"
@@ -58,9 +53,6 @@ final class OpenCommand extends ClientCommand<Changed> {
 
     @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")
     private String decision = "";
-
-    @Mixin
-    private final PolicyOption policyFile = new PolicyOption();
 
     @Option(
             names = "--total-instances",
@@ -129,14 +121,11 @@ final class OpenCommand extends ClientCommand<Changed> {
     @Override
     protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         // Option errors are reported before any node is called.
-        Optional<Policy> policy = policyFile.read();
-        policy.ifPresent(this::adopt);
+
         check();
         var unused = ballot(BlockTime.EPOCH);
         Optional<SigningClient> local = signing.client(client, terminal);
-        if (policy.isPresent()) {
-            checkSigner(policy.get(), local, client);
-        }
+
         BallotRule ballot = ballot(client.typed("chain.head", QuorateClient::time));
         if (local.isPresent()) {
             CallerNamespace own = local.get().namespace();
@@ -146,48 +135,6 @@ final class OpenCommand extends ClientCommand<Changed> {
             return local.get().answer(topic, local.get().perform(operation));
         }
         return client.call("system.quorum.open", parameters(ballot), Changed.class);
-    }
-
-    /** Sets the options that the policy stands for. */
-    private void adopt(Policy policy) {
-        if (!instances.isEmpty()
-                || !groups.isEmpty()
-                || Stream.of(total, minGroups, perGroup, quorum, weighting).anyMatch(Optional::isPresent)) {
-            throw OperatorException.usage(
-                    "--policy sets the electors, the quorum and the weighting: add only deadlines or --secret");
-        }
-        if (policy.electorate() instanceof Electorate.Grouped grouped) {
-            if (secret) {
-                throw OperatorException.usage("--secret cannot be combined with a policy of groups");
-            }
-            groups = grouped.groups().stream()
-                    .map(group -> String.join(",", group))
-                    .toList();
-            minGroups = Optional.of(grouped.required());
-            perGroup = Optional.of(grouped.perGroup());
-        } else {
-            instances = policy.electorate().instances();
-            quorum = Optional.of(policy.quorum().name().toLowerCase(Locale.ROOT));
-            weighting = Optional.of(policy.weighting().name().toLowerCase(Locale.ROOT));
-        }
-    }
-
-    /** A topic is never reused, so an opening that could not meet the policy is not sent. */
-    private static void checkSigner(Policy policy, Optional<SigningClient> local, RpcClient client)
-            throws InterruptedException {
-        ChainId chain =
-                local.isPresent() ? local.get().chain() : client.typed("system.get_state", QuorateClient::chain);
-        if (!chain.equals(policy.chain())) {
-            throw OperatorException.failure(
-                    "the policy is for chain " + policy.chain().hash().toHex() + ", not for "
-                            + chain.hash().toHex() + ": check --policy, --chain and --rpc");
-        }
-        Optional<PublicKey> opener = policy.opener().map(PublicKey::address);
-        if (opener.isPresent()
-                && !opener.equals(local.map(own -> own.signer().publicKey().address()))) {
-            throw OperatorException.usage(
-                    "the policy demands the opener " + opener.get().toHex() + ": give its key file with --key-file");
-        }
     }
 
     private void check() {

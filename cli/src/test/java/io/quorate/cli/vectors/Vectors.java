@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.client.Approval;
+import io.quorate.client.Expectation;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.Policy;
 import io.quorate.client.PolicyVerifier;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -83,7 +85,10 @@ public final class Vectors {
         } catch (IllegalArgumentException e) {
             return verdict("invalid-policy");
         }
-        Approval approval = verifier.verify(receipt(vector), text(vector, "topic"), text(vector, "value"));
+        Approval approval = verifier.verify(
+                receipt(vector),
+                new Expectation(
+                        text(vector, "topic"), text(vector, "value"), List.of(), Instant.EPOCH, Optional.empty()));
         if (approval instanceof Approval.NotMet unmet) {
             return verdict("unmet").put("check", unmet.demand().id());
         }

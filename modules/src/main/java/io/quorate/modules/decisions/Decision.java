@@ -1,6 +1,7 @@
 package io.quorate.modules.decisions;
 
 import com.google.protobuf.ByteString;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Origins;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param closing how a block closed the decision, if one has
  * @param pruned whether the votes were dropped
  * @param lastVoter the instance of the latest ballot; the empty string if there is none
+ * @param request the hash of the request, if the decision is signed
  */
 public record Decision(
         String topic,
@@ -26,7 +28,8 @@ public record Decision(
         Count count,
         Optional<Closing> closing,
         boolean pruned,
-        String lastVoter) {
+        String lastVoter,
+        Optional<Hash> request) {
 
     /** The status of a decision. */
     public enum Status {
@@ -41,11 +44,13 @@ public record Decision(
         /** No value can reach the threshold any more. */
         NO_CONSENSUS,
         /** The deadline passed before there was a result. */
-        EXPIRED;
+        EXPIRED,
+        /** The decision was signed, and was cancelled while it was open. */
+        CANCELLED;
 
-        /** Whether votes, commitments and reveals are no longer accepted. */
+        /** Whether the status is final. Only a decided signed decision still accepts votes then. */
         public boolean isClosed() {
-            return this == DECIDED || this == NO_CONSENSUS || this == EXPIRED;
+            return this == DECIDED || this == NO_CONSENSUS || this == EXPIRED || this == CANCELLED;
         }
     }
 
@@ -63,8 +68,21 @@ public record Decision(
         }
     }
 
-    static Decision opened(String topic, Rules rules, Opening opening) {
-        return new Decision(topic, rules, opening, Count.NONE, Optional.empty(), false, "");
+    static Decision opened(String topic, Rules rules, Opening opening, Optional<Hash> request) {
+        return new Decision(topic, rules, opening, Count.NONE, Optional.empty(), false, "", request);
+    }
+
+    /**
+     * Whether its votes are statements that the electors have signed (approvals.md). Whoever may write the topic can cancel
+     * such a decision while it is open, and its voters can withdraw, even after it is decided.
+     */
+    public boolean isSigned() {
+        return request.isPresent();
+    }
+
+    /** Whether a signed decision accepts votes: while it is open and, once it is decided, until its deadline. */
+    public boolean takesSignedVotes(BlockTime now) {
+        return status(now) == Status.OPEN || (status(now) == Status.DECIDED && !rules.hasEnded(now));
     }
 
     public Status status(BlockTime now) {
@@ -72,7 +90,7 @@ public record Decision(
             return closing.get().status();
         }
         // ledger.md, Decisions: deadlines are evaluated when a decision is read or touched
-        if (rules.ballot().end().filter(end -> !end.isAfter(now)).isPresent()) {
+        if (rules.hasEnded(now)) {
             return atDeadline();
         }
         if (rules.ballot() instanceof BallotRule.Secret secret) {
@@ -154,15 +172,15 @@ public record Decision(
     }
 
     Decision with(Count newCount) {
-        return new Decision(topic, rules, opening, newCount, closing, pruned, lastVoter);
+        return new Decision(topic, rules, opening, newCount, closing, pruned, lastVoter, request);
     }
 
     Decision withBallotOf(String instance) {
-        return new Decision(topic, rules, opening, count.committing(), closing, pruned, instance);
+        return new Decision(topic, rules, opening, count.committing(), closing, pruned, instance, request);
     }
 
     Decision closed(Closing how) {
-        return new Decision(topic, rules, opening, count, Optional.of(how), pruned, lastVoter);
+        return new Decision(topic, rules, opening, count, Optional.of(how), pruned, lastVoter, request);
     }
 
     /**
@@ -171,7 +189,7 @@ public record Decision(
      */
     Decision withoutVotes() {
         boolean decided = closing.filter(how -> how.status() == Status.DECIDED).isPresent();
-        return new Decision(topic, rules, opening, decided ? count : count.withoutLeader(), closing, true, "");
+        return new Decision(topic, rules, opening, decided ? count : count.withoutLeader(), closing, true, "", request);
     }
 
     /** The stored form. The state root commits to it. */
@@ -187,6 +205,7 @@ public record Decision(
                 .setCount(count.toProto())
                 .setPruned(pruned)
                 .setLastVoter(lastVoter);
+        request.ifPresent(hash -> out.setRequestHash(ByteString.copyFrom(hash.toBytes())));
         closing.ifPresent(how -> out.getClosingBuilder()
                 .setStatus(QuorumProto.Status.valueOf(how.status().name()))
                 .setHeight(how.height().number())
@@ -225,6 +244,9 @@ public record Decision(
                 Count.of(stored.getCount()),
                 closing,
                 stored.getPruned(),
-                stored.getLastVoter());
+                stored.getLastVoter(),
+                stored.hasRequestHash()
+                        ? Optional.of(Hash.of(stored.getRequestHash().toByteArray()))
+                        : Optional.empty());
     }
 }

@@ -48,6 +48,13 @@ record GroupVotes(List<Group> groups) {
         return new GroupVotes(List.of(after));
     }
 
+    /** Removes an instance that will never add a vote from the group with this number. */
+    GroupVotes without(int number) {
+        Group[] after = groups.toArray(Group[]::new);
+        after[number - 1] = new Group(after[number - 1].left - 1, after[number - 1].votes);
+        return new GroupVotes(List.of(after));
+    }
+
     int votesFor(Hash value, int number) {
         return groups.get(number - 1).votesFor(value);
     }

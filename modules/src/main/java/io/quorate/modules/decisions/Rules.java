@@ -6,6 +6,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.proto.QuorumProto;
+import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -124,6 +125,11 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
         return instances.size() == electors.size()
                 && instances.stream().distinct().count() == instances.size()
                 && electors.list().equals(Optional.of(hashOf(new Electorate.Listed(instances))));
+    }
+
+    /** Whether there is a last deadline, and it has passed at this time. */
+    public boolean hasEnded(BlockTime now) {
+        return ballot.end().filter(end -> !end.isAfter(now)).isPresent();
     }
 
     /** Whether votes are committed first and revealed later. */

@@ -3,6 +3,7 @@ package io.quorate.modules.quorum;
 import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.decisions.Elector;
+import io.quorate.modules.proto.QuorumProto;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ final class Charges {
     private static final long DECISION = 128;
     private static final long BALLOT = 64;
     private static final long ELECTOR = 48;
+    private static final long SIGNED_BALLOT = 320;
 
     private Charges() {}
 
@@ -45,5 +47,15 @@ final class Charges {
         return electors.stream()
                 .mapToLong(elector -> ELECTOR + elector.instance().length() + Long.BYTES)
                 .sum();
+    }
+
+    /** A request, with the entries that tell its electors about it. Charged to the opener. */
+    static long ofRequest(QuorumProto.Request request, List<Elector> electors) {
+        return request.getSerializedSize() + of(electors);
+    }
+
+    /** What a signed vote costs beyond an unsigned one. It includes the room for its withdrawal. */
+    static long ofSigned(QuorumProto.VoteSignature signature, String comment) {
+        return SIGNED_BALLOT + signature.getSerializedSize() + Encoding.utf8(comment).length;
     }
 }

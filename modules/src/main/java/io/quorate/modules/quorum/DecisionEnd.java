@@ -16,17 +16,24 @@ record DecisionEnd(WriteContext context) {
      *     closes it
      */
     Decision settle(Decision counted, boolean uncharged) {
-        DecisionWriter writer = new DecisionWriter(context);
-        Optional<Status> settled = writer.settled(counted);
+        return store(counted, new DecisionWriter(context).settled(counted), uncharged);
+    }
+
+    /** As {@link #settle}, if the caller has found out whether the votes settle the decision. */
+    Decision store(Decision counted, Optional<Status> settled, boolean uncharged) {
         if (settled.isPresent()) {
             return close(counted, settled.get(), uncharged);
         }
-        writer.save(counted);
+        new DecisionWriter(context).save(counted);
         return counted;
     }
 
     Decision expire(Decision decision) {
         return close(decision, decision.status(context.time()), false);
+    }
+
+    Decision cancel(Decision open) {
+        return close(open, Status.CANCELLED, false);
     }
 
     private Decision close(Decision open, Status status, boolean uncharged) {

@@ -3,6 +3,7 @@ package io.quorate.modules.quorum;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.RejectedException;
+import io.quorate.modules.approvals.Request;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.DecisionRules;
@@ -11,6 +12,8 @@ import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Opening;
 import io.quorate.modules.decisions.QuorumTables;
+import io.quorate.modules.decisions.SignedCount;
+import io.quorate.modules.decisions.SignedDecisions;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
@@ -20,7 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Executes OpenDecision and PruneDecision. See ledger.md, Decisions. Checks are in the order of {@link QuorumFailures}.
+ * Executes OpenDecision, CancelDecision and PruneDecision. See ledger.md, Decisions, and approvals.md, Requests.
+ * Checks are in the order of {@link QuorumFailures}.
  */
 final class OpeningRules {
     private OpeningRules() {}
@@ -40,8 +44,13 @@ final class OpeningRules {
         });
         checkDeadline(context, rules);
         List<Elector> electors = VotingWeights.electors(context, rules, listed);
-        Quotas.charge(context, 1, Charges.of(operation.decision()) + Charges.of(electors));
-        Decision decision = open(context, operation.decision(), rules, electors);
+        long bytes = Charges.of(operation.decision()) + Charges.of(electors);
+        if (operation.request().isPresent()) {
+            checkKeys(rules, listed, electors);
+            bytes += Charges.ofRequest(operation.request().get().toProto(), electors);
+        }
+        Quotas.charge(context, 1, bytes);
+        Decision decision = open(context, operation.decision(), rules, electors, operation.request());
         new DecisionWriter(context).save(decision);
         return new QuorumResult.Opened(
                 decision.topic(),
@@ -54,9 +63,22 @@ final class OpeningRules {
         if (difference.isPresent()) {
             return QuorumFailures.OTHER_RULES.reject(difference.get());
         }
+        if (!known.request().equals(operation.request().map(Request::hash))) {
+            return QuorumFailures.OTHER_RULES.reject("request");
+        }
         return known.status(context.time()).isClosed()
                 ? QuorumFailures.TOPIC_CLOSED.reject()
                 : QuorumFailures.ALREADY_OPENED.reject();
+    }
+
+    private static void checkKeys(DecisionRules rules, List<VotingInstance> listed, List<Elector> electors) {
+        List<String> withoutKey = listed.stream()
+                .filter(instance -> instance.key().isEmpty())
+                .map(VotingInstance::id)
+                .toList();
+        if (!SignedCount.canDecide(rules, electors, instance -> !withoutKey.contains(instance))) {
+            throw QuorumFailures.TOO_FEW_KEYS.reject(withoutKey.get(0));
+        }
     }
 
     private static void checkDeadline(CallContext context, DecisionRules rules) {
@@ -69,10 +91,11 @@ final class OpeningRules {
     }
 
     static Decision open(CallContext context, String topic, DecisionRules rules) {
-        return open(context, topic, rules, List.of());
+        return open(context, topic, rules, List.of(), Optional.empty());
     }
 
-    private static Decision open(CallContext context, String topic, DecisionRules rules, List<Elector> electors) {
+    private static Decision open(
+            CallContext context, String topic, DecisionRules rules, List<Elector> electors, Optional<Request> request) {
         Opening opening = new Opening(
                 context.getOrDefault(QuorumTables.TOTALS, "").getDecisions(),
                 context.sender(),
@@ -81,7 +104,7 @@ final class OpeningRules {
                 context.time(),
                 context.transactionId());
         Quotas.updateTotals(context, totals -> totals.setDecisions(opening.number() + 1));
-        Decision decision = new DecisionWriter(context).open(topic, rules, electors, opening);
+        Decision decision = new DecisionWriter(context).open(topic, rules, electors, opening, request);
         QuorumEvents.emit(
                 context,
                 QuorumEvents.DECISION_OPENED,
@@ -91,10 +114,23 @@ final class OpeningRules {
         return decision;
     }
 
+    static QuorumResult cancel(CallContext context, QuorumOperation.CancelDecision operation) {
+        Decision decision = decision(context, operation.decision());
+        checkIsOpener(context, decision);
+        if (!decision.isSigned()) {
+            throw QuorumFailures.NOT_SIGNED.reject();
+        }
+        if (decision.status(context.time()).isClosed()) {
+            throw QuorumFailures.NOT_CANCELLABLE.reject();
+        }
+        return new QuorumResult.Cancelled(
+                new DecisionEnd(context).cancel(decision).topic());
+    }
+
     // ledger.md, Transactions: by its opener, after the retention: drops the votes, keeps the result
     static QuorumResult prune(CallContext context, PruneDecision operation) {
         Decision decision = decision(context, operation.decision());
-        checkMayPrune(context, decision);
+        checkIsOpener(context, decision);
         if (decision.pruned()) {
             throw QuorumFailures.ALREADY_PRUNED.reject();
         }
@@ -108,6 +144,7 @@ final class OpeningRules {
         if (from.get().isAfter(now)) {
             throw QuorumFailures.VOTES_RETAINED.reject(from.get().millis());
         }
+        SignedDecisions.request(context, decision).ifPresent(request -> checkNoLongerValid(request, now));
         Decision closed = decision;
         if (decision.closing().isEmpty()) {
             // The deadline has passed, but no block has closed the decision yet.
@@ -118,10 +155,17 @@ final class OpeningRules {
         return new QuorumResult.Pruned(closed.topic());
     }
 
-    private static void checkMayPrune(CallContext context, Decision decision) {
+    private static void checkNoLongerValid(Request request, BlockTime now) {
+        BlockTime end = request.validUntil().orElseThrow(() -> QuorumFailures.VALID_FOREVER.reject());
+        if (end.isAfter(now)) {
+            throw QuorumFailures.STILL_VALID.reject(end.millis());
+        }
+    }
+
+    private static void checkIsOpener(CallContext context, Decision decision) {
         Opening opening = decision.opening();
         if (Topics.isShared(context, decision.topic())) {
-            // No prefix covers a shared topic, so the only instance key that may prune it is the one that opened it.
+            // No prefix covers a shared topic, so the only instance key that may act on it is the one that opened it.
             boolean isOpenersOperator = context.isOperator() && context.member().equals(opening.member());
             if (!isOpenersOperator && !opening.opener().equals(context.sender())) {
                 throw QuorumFailures.NOT_OPENER.reject();

@@ -89,6 +89,12 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
             return SecretBallotRules.commit(context, commit);
         } else if (operation instanceof QuorumOperation.RevealBallot reveal) {
             return SecretBallotRules.reveal(context, reveal);
+        } else if (operation instanceof QuorumOperation.CastSignedVote vote) {
+            return SignedVoteRules.cast(context, vote);
+        } else if (operation instanceof QuorumOperation.WithdrawVote withdrawal) {
+            return SignedVoteRules.withdraw(context, withdrawal);
+        } else if (operation instanceof QuorumOperation.CancelDecision cancel) {
+            return OpeningRules.cancel(context, cancel);
         }
         return OpeningRules.prune(context, (QuorumOperation.PruneDecision) operation);
     }

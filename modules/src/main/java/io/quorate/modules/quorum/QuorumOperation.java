@@ -4,6 +4,9 @@ import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.approvals.Request;
+import io.quorate.modules.approvals.VoteSignature;
+import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.proto.QuorumProto;
@@ -40,12 +43,74 @@ public sealed interface QuorumOperation extends Operation {
      * Opens a decision with explicit rules.
      *
      * @param decision the topic, which must not have a decision yet
+     * @param request what to approve, which makes the decision a signed one
      */
-    record OpenDecision(String decision, DecisionRules rules) implements QuorumOperation {
+    record OpenDecision(String decision, DecisionRules rules, Optional<Request> request) implements QuorumOperation {
         public OpenDecision {
             Texts.topic(decision);
             rules.electorate().instances().forEach(Texts::instanceId);
+            if (request.isPresent()) {
+                VoteStatement.requireTopic(decision);
+                rules.requireFitFor(request.get());
+            }
         }
+
+        /** Opens a decision that is not signed. */
+        public OpenDecision(String decision, DecisionRules rules) {
+            this(decision, rules, Optional.empty());
+        }
+    }
+
+    /**
+     * Relays a vote in a signed decision. Any operator or instance key of the voter's member may send it.
+     *
+     * @param comment the empty string if there is none
+     * @param signature of the {@link VoteStatement} with this value and comment, by the instance's active key
+     */
+    record CastSignedVote(String instanceId, String decision, String value, String comment, VoteSignature signature)
+            implements QuorumOperation {
+        public CastSignedVote {
+            Texts.instanceId(instanceId);
+            Texts.topic(decision);
+            VoteStatement.requireValue(value);
+            VoteStatement.requireComment(comment);
+        }
+    }
+
+    /**
+     * Withdraws a vote in a signed decision, for good.
+     *
+     * @param comment the empty string if there is none
+     * @param signature of the withdrawal's {@link VoteStatement}, by the instance's active key; with it, any member may send
+     *     the call. Without it, only an operator key of the voter's member may
+     */
+    record WithdrawVote(String instanceId, String decision, String comment, Optional<VoteSignature> signature)
+            implements QuorumOperation {
+        public WithdrawVote {
+            Texts.instanceId(instanceId);
+            Texts.topic(decision);
+            VoteStatement.requireComment(comment);
+        }
+    }
+
+    /** Closes a signed decision that is still open, without a result. Whoever may write its topic may send it. */
+    record CancelDecision(String decision) implements QuorumOperation {
+        public CancelDecision {
+            Texts.topic(decision);
+        }
+    }
+
+    /** The call that relays a signed statement, which is a vote or a withdrawal. */
+    static QuorumOperation relay(VoteStatement statement, VoteSignature signature) {
+        return statement.value().isPresent()
+                ? new CastSignedVote(
+                        statement.voter(),
+                        statement.decision(),
+                        statement.value().get(),
+                        statement.comment(),
+                        signature)
+                : new WithdrawVote(
+                        statement.voter(), statement.decision(), statement.comment(), Optional.of(signature));
     }
 
     /**
@@ -97,6 +162,22 @@ public sealed interface QuorumOperation extends Operation {
             vote.totalInstances().ifPresent(call.getVoteBuilder()::setTotalInstances);
         } else if (this instanceof OpenDecision open) {
             call.setOpen(open.rules().toProto(open.decision()));
+            open.request().map(Request::toProto).ifPresent(call.getOpenBuilder()::setRequest);
+        } else if (this instanceof CastSignedVote vote) {
+            call.getSignedVoteBuilder()
+                    .setInstanceId(vote.instanceId())
+                    .setDecision(vote.decision())
+                    .setValue(vote.value())
+                    .setComment(vote.comment())
+                    .setSignature(vote.signature().toProto());
+        } else if (this instanceof WithdrawVote withdrawal) {
+            call.getWithdrawBuilder()
+                    .setInstanceId(withdrawal.instanceId())
+                    .setDecision(withdrawal.decision())
+                    .setComment(withdrawal.comment());
+            withdrawal.signature().map(VoteSignature::toProto).ifPresent(call.getWithdrawBuilder()::setSignature);
+        } else if (this instanceof CancelDecision cancel) {
+            call.getCancelBuilder().setDecision(cancel.decision());
         } else if (this instanceof CommitBallot commit) {
             call.getCommitBuilder()
                     .setInstanceId(commit.instanceId())
@@ -123,6 +204,9 @@ public sealed interface QuorumOperation extends Operation {
         QuorumProto.Vote vote = call.getVote();
         QuorumProto.Commit commit = call.getCommit();
         QuorumProto.Reveal reveal = call.getReveal();
+        QuorumProto.Open open = call.getOpen();
+        QuorumProto.SignedVote signed = call.getSignedVote();
+        QuorumProto.Withdraw withdrawal = call.getWithdraw();
         return switch (call.getKindCase()) {
             case VOTE ->
                 new CastVote(
@@ -130,7 +214,27 @@ public sealed interface QuorumOperation extends Operation {
                         vote.getDecision(),
                         vote.getValue(),
                         vote.hasTotalInstances() ? Optional.of(vote.getTotalInstances()) : Optional.empty());
-            case OPEN -> new OpenDecision(call.getOpen().getDecision(), DecisionRules.of(call.getOpen()));
+            case OPEN ->
+                new OpenDecision(
+                        open.getDecision(),
+                        DecisionRules.of(open),
+                        open.hasRequest() ? Optional.of(Request.of(open.getRequest())) : Optional.empty());
+            case SIGNED_VOTE ->
+                new CastSignedVote(
+                        signed.getInstanceId(),
+                        signed.getDecision(),
+                        signed.getValue(),
+                        signed.getComment(),
+                        VoteSignature.of(signed.getSignature()));
+            case WITHDRAW ->
+                new WithdrawVote(
+                        withdrawal.getInstanceId(),
+                        withdrawal.getDecision(),
+                        withdrawal.getComment(),
+                        withdrawal.hasSignature()
+                                ? Optional.of(VoteSignature.of(withdrawal.getSignature()))
+                                : Optional.empty());
+            case CANCEL -> new CancelDecision(call.getCancel().getDecision());
             case COMMIT ->
                 new CommitBallot(
                         commit.getInstanceId(),

@@ -20,12 +20,12 @@ public sealed interface QuorumResult extends Result {
             implements QuorumResult {
         /** Whether this vote made the decision. */
         public boolean quorumReached() {
-            return status == Decision.Status.DECIDED;
+            return finalDecision.isPresent();
         }
 
         /** The decision's status, if this vote closed it and no value has won. */
         public Optional<Decision.Status> closedWithoutResult() {
-            return Optional.of(status).filter(now -> now.isClosed() && !quorumReached());
+            return Optional.of(status).filter(now -> now.isClosed() && now != Decision.Status.DECIDED);
         }
     }
 
@@ -43,6 +43,17 @@ public sealed interface QuorumResult extends Result {
      * @param commitCount number of commitments on the decision, including this one
      */
     record Committed(String decision, int commitCount) implements QuorumResult {}
+
+    /**
+     * The signed vote was withdrawn.
+     *
+     * @param voteCount number of votes in the decision's tally afterwards
+     * @param status status of the decision afterwards
+     */
+    record Withdrawn(String decision, int voteCount, Decision.Status status) implements QuorumResult {}
+
+    /** The signed decision was cancelled. */
+    record Cancelled(String decision) implements QuorumResult {}
 
     /** The votes of the decision were dropped. */
     record Pruned(String decision) implements QuorumResult {}
@@ -71,6 +82,13 @@ public sealed interface QuorumResult extends Result {
             result.getCommittedBuilder().setDecision(committed.decision()).setCommitCount(committed.commitCount());
         } else if (this instanceof Pruned pruned) {
             result.setPruned(pruned.decision());
+        } else if (this instanceof Withdrawn withdrawn) {
+            result.getWithdrawnBuilder()
+                    .setDecision(withdrawn.decision())
+                    .setVoteCount(withdrawn.voteCount())
+                    .setStatus(QuorumProto.Status.valueOf(withdrawn.status().name()));
+        } else if (this instanceof Cancelled cancelled) {
+            result.setCancelled(cancelled.decision());
         }
         return result.build();
     }
@@ -85,6 +103,7 @@ public sealed interface QuorumResult extends Result {
         QuorumProto.Result.Voted voted = result.getVoted();
         QuorumProto.Result.Opened opened = result.getOpened();
         QuorumProto.Result.Committed committed = result.getCommitted();
+        QuorumProto.Result.Withdrawn withdrawn = result.getWithdrawn();
         return switch (result.getKindCase()) {
             case VOTED ->
                 new Voted(
@@ -96,6 +115,12 @@ public sealed interface QuorumResult extends Result {
             case OPENED -> new Opened(opened.getDecision(), opened.getTotalInstances(), opened.getQuorum());
             case COMMITTED -> new Committed(committed.getDecision(), committed.getCommitCount());
             case PRUNED -> new Pruned(result.getPruned());
+            case WITHDRAWN ->
+                new Withdrawn(
+                        withdrawn.getDecision(),
+                        withdrawn.getVoteCount(),
+                        Decision.Status.valueOf(withdrawn.getStatus().name()));
+            case CANCELLED -> new Cancelled(result.getCancelled());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the result is empty");
         };
     }

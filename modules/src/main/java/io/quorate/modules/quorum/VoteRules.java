@@ -72,6 +72,9 @@ final class VoteRules {
         if (decision.rules().isSecret()) {
             throw QuorumFailures.BALLOT_IS_SECRET.reject();
         }
+        if (decision.isSigned()) {
+            throw QuorumFailures.DECISION_IS_SIGNED.reject();
+        }
         checkTakesVotes(context, decision);
         elector(context, decision, vote.instanceId());
         if (hasVoted(context, decision, vote.instanceId())) {

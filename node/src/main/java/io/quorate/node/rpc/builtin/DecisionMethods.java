@@ -2,14 +2,12 @@ package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
-import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.rpc.RequestJson;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.LedgerQueries;
-import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.DecisionRules;
@@ -18,17 +16,12 @@ import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
-import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.CallerNames;
-import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
-import io.quorate.node.rpc.methods.SignedCalls.Executed;
-import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import java.util.List;
@@ -45,7 +38,7 @@ final class DecisionMethods {
     private final InstanceCalls instances;
     private final SignedCalls calls;
     private final Signer operator;
-    private final StateReads reads;
+    private final ChangedDecisions changes;
     private final RevealGate gate;
     private final CallerNames names;
 
@@ -53,13 +46,13 @@ final class DecisionMethods {
             InstanceCalls instances,
             SignedCalls calls,
             Signer operator,
-            StateReads reads,
+            ChangedDecisions changes,
             RevealGate gate,
             CallerNames names) {
         this.instances = instances;
         this.calls = calls;
         this.operator = operator;
-        this.reads = reads;
+        this.changes = changes;
         this.gate = gate;
         this.names = names;
     }
@@ -110,7 +103,10 @@ final class DecisionMethods {
             Optional<Integer> minGroups,
 
             @Doc("how many votes for the value make a group count; default: 1") @Values(min = 1)
-            Optional<Integer> perGroup) {}
+            Optional<Integer> perGroup,
+
+            @Doc("what to approve, which makes it a signed decision; requires instances or groups, at most 100 in all")
+            Optional<RequestJson> request) {}
 
     private record InstanceId(
             @Values(min = 1, max = CommonFields.MAX_INSTANCE)
@@ -141,8 +137,13 @@ final class DecisionMethods {
         // Checks one parameter at a time, so that the error names the right one.
         String topic = names.requireTopic(opening.decision());
         var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
-        Operation operation = Arguments.valid("instances", () -> new QuorumOperation.OpenDecision(topic, rules));
-        return calls.send(operator, operation, done -> done).thenCompose(sent -> changed(topic, sent, call.caller()));
+        var unusedToo = Arguments.valid("instances", () -> new QuorumOperation.OpenDecision(topic, rules));
+        Operation operation = Arguments.valid(
+                "request",
+                () -> new QuorumOperation.OpenDecision(
+                        topic, rules, opening.request().map(RequestJson::toRequest)));
+        return calls.send(operator, operation, done -> done)
+                .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
     }
 
     private Electorate electorate(Opening opening) {
@@ -206,7 +207,7 @@ final class DecisionMethods {
         Operation operation =
                 Arguments.valid("decision", () -> new QuorumOperation.CommitBallot(instance, topic, commitment));
         return calls.send(instances.prepare(instance, operation), done -> done)
-                .thenCompose(sent -> changed(topic, sent, call.caller()));
+                .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
     }
 
     @RpcFunction(
@@ -238,29 +239,6 @@ final class DecisionMethods {
                 Arguments.valid("value", () -> new QuorumOperation.RevealBallot(instance, topic, value, nonce));
         gate.check(topic);
         return calls.send(instances.prepare(instance, operation), done -> done)
-                .thenCompose(sent -> changed(topic, sent, call.caller()));
-    }
-
-    private CompletableFuture<RpcAnswer<Changed>> changed(String topic, RpcAnswer<Executed> sent, Caller caller) {
-        if (!(sent instanceof RpcAnswer.Result<Executed> written)) {
-            return CompletableFuture.completedFuture(
-                    new RpcAnswer.Failure<>(((RpcAnswer.Failure<Executed>) sent).error()));
-        }
-        Executed done = written.value();
-        StateReads.Query<Changed> query = (state, asOf) -> {
-            DecisionView decision = new LedgerQueries(state)
-                    .decision(topic, asOf.timeMillis())
-                    .orElseThrow(() -> new IllegalStateException("no decision for a final operation on it"));
-            return new Changed(DecisionJson.of(decision, 0, DecisionJson.PAGE), done.height(), done.id(), asOf);
-        };
-        // Even if the read fails, the caller must learn that the write took effect.
-        return reads.read(ReadOptions.from(done.height()), caller, query)
-                .thenApply(read -> read instanceof RpcAnswer.Failure<Changed> failure
-                        ? new RpcAnswer.Failure<>(new RpcError(
-                                failure.error().code(),
-                                "the transaction succeeded in block " + done.height()
-                                        + ", but the decision could not be read afterwards: call system.get_state",
-                                written.errorData()))
-                        : new RpcAnswer.Result<>(((RpcAnswer.Result<Changed>) read).value(), written.errorData()));
+                .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
     }
 }

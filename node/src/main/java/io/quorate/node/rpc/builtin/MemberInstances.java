@@ -8,12 +8,14 @@ import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.members.MemberFailures;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
+import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
@@ -46,13 +48,8 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         Member member = operatorsMember(name);
         Optional<MemberInstance> known = MemberInstance.find(node.blocks().state(), name);
         if (known.isPresent() && !newKey) {
-            requireSame(name, known.get(), own, prefixes);
-            // The registration is confirmed only once its block is durable.
-            return reads.read(
-                    ReadOptions.from(
-                            node.blocks().head().orElseThrow().block().header().height()),
-                    caller,
-                    (state, asOf) -> new Registered(true, name, known.get().key(), Optional.empty(), Optional.empty()));
+            requireSame(name, known.get(), own.map(given -> given.key().address()), prefixes);
+            return confirm(name, known.get(), caller);
         }
         List<String> granted =
                 prefixes.or(() -> known.map(MemberInstance::prefixes)).orElse(List.of());
@@ -71,10 +68,34 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                         true, name, key.key().address(), Optional.of(done.height()), Optional.of(done.id())));
     }
 
-    CompletableFuture<RpcAnswer<Revoked>> revoke(String name) throws RpcException {
+    /** Registers an instance with an SSH key, unless the chain has it with that key. */
+    CompletableFuture<RpcAnswer<Registered>> register(String name, SshPublicKey key, boolean newKey, Caller caller)
+            throws RpcException {
         var unused = operatorsMember(name);
+        PublicKey address = InstanceKey.addressOf(name, key);
+        Optional<MemberInstance> known = MemberInstance.find(node.blocks().state(), name);
+        if (known.isPresent() && !newKey) {
+            requireSame(name, known.get(), Optional.of(address), Optional.empty());
+            return confirm(name, known.get(), caller);
+        }
         return calls.send(
-                keys.operator(), InstanceKeyRules.revoke(name), done -> new Revoked(name, done.height(), done.id()));
+                keys.operator(),
+                InstanceKeyRules.register(name, key),
+                done -> new Registered(true, name, address, Optional.of(done.height()), Optional.of(done.id())));
+    }
+
+    /** An earlier registration is confirmed only once its block is durable. */
+    private CompletableFuture<RpcAnswer<Registered>> confirm(String name, MemberInstance known, Caller caller) {
+        return reads.read(
+                ReadOptions.from(
+                        node.blocks().head().orElseThrow().block().header().height()),
+                caller,
+                (state, asOf) -> new Registered(true, name, known.key(), Optional.empty(), Optional.empty()));
+    }
+
+    CompletableFuture<RpcAnswer<Revoked>> revoke(String name, Operation revocation) throws RpcException {
+        var unused = operatorsMember(name);
+        return calls.send(keys.operator(), revocation, done -> new Revoked(name, done.height(), done.id()));
     }
 
     /** Refuses what the chain would refuse, before a key file is created for it. */
@@ -98,13 +119,14 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         return member;
     }
 
-    private void requireSame(String name, MemberInstance known, Optional<OwnKey> own, Optional<List<String>> prefixes)
+    private void requireSame(
+            String name, MemberInstance known, Optional<PublicKey> own, Optional<List<String>> prefixes)
             throws RpcException {
         if (known.revoked()) {
             throw taken(name, "is revoked");
         }
         if (own.isPresent()
-                ? !own.get().key().address().equals(known.key())
+                ? !own.get().equals(known.key())
                 : keys.find(name, known.key()).isEmpty()) {
             throw taken(name, own.isPresent() ? "has another key" : "has a key that this node does not have");
         }

@@ -89,7 +89,7 @@ final class StateMethods {
                 .map(DecisionJson.VoteJson::of)
                 .findFirst());
         return MemberInstance.find(state, id)
-                .map(found -> new Instance(id, found.key(), found.prefixes(), found.revoked(), vote))
+                .map(found -> found.toJson(id, vote))
                 .orElseThrow(
                         () -> RpcException.notFound("instance \"" + QuotedName.shown(id) + "\" is not registered"));
     }

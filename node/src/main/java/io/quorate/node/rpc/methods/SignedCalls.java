@@ -6,10 +6,13 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -94,6 +97,21 @@ public final class SignedCalls {
                 start(new Ready(Optional.empty(), signer, operation), batch, new ArrayList<>());
         submitter.submit(batch);
         return outcome.thenApply(done -> answer(done, result));
+    }
+
+    /**
+     * Tries an operation on a state, and discards its changes.
+     *
+     * @throws RpcException with the code of its failure, if it would fail
+     */
+    public void requireSuccess(ReadableState state, Signer signer, Operation operation) throws RpcException {
+        Optional<Rejection> failure = node.chain()
+                .tryTransaction(state, submitter.now(), submitter.sign(signer, List.of(operation.encode())));
+        if (failure.isPresent()) {
+            throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, failure.get().message())
+                    .with("code", failure.get().code())
+                    .asException();
+        }
     }
 
     /** Sends an instance's operation, and answers with a record made of its result. */

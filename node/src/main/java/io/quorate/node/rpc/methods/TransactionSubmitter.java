@@ -96,7 +96,7 @@ final class TransactionSubmitter {
     }
 
     /** The later of this clock and the newest block's time, since block times never decrease. */
-    private BlockTime now() {
+    BlockTime now() {
         BlockTime now = new BlockTime(Math.max(0, clock.millis()));
         return BlockTime.max(now, node.consensus().head().time());
     }

@@ -1,0 +1,166 @@
+package io.quorate.modules.approvals;
+
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.Encoding;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.crypto.ssh.Armor;
+import io.quorate.crypto.ssh.SshSignature;
+import io.quorate.modules.proto.QuorumProto;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/** The signature of a {@link VoteStatement}, with its public key (approvals.md, Signatures). Immutable. */
+public sealed interface VoteSignature {
+    /** Maximum length of the text form, in characters. */
+    int MAX_TEXT_LENGTH = 16_384;
+
+    /** The key that the signature claims to be of. */
+    VoterKey key();
+
+    /** Whether {@link #key} has signed the statement. Charges work for the check. */
+    boolean verifies(VoteStatement statement, CallContext context);
+
+    /**
+     * Whether {@link #key} has signed the statement.
+     *
+     * @param scheme the scheme that the chain's genesis names
+     */
+    boolean verifies(VoteStatement statement, SignatureScheme scheme);
+
+    /** The text form, which {@link #parse} reads. */
+    String toText();
+
+    QuorumProto.VoteSignature toProto();
+
+    /** A signature by an SSH key, or by one of our own Ed25519 keys. */
+    record Ssh(SshSignature signature) implements VoteSignature {
+        public Ssh {
+            if (!signature.hasNamespace(VoteStatement.NAMESPACE)) {
+                throw new IllegalArgumentException(
+                        "the signature was made for another purpose: sign with ssh-keygen -Y sign -n "
+                                + VoteStatement.NAMESPACE);
+            }
+        }
+
+        @Override
+        public VoterKey key() {
+            return new VoterKey.Ssh(signature.key());
+        }
+
+        @Override
+        public boolean verifies(VoteStatement statement, CallContext context) {
+            return context.verifies(signature, VoteStatement.NAMESPACE, statement.toBytes());
+        }
+
+        @Override
+        public boolean verifies(VoteStatement statement, SignatureScheme scheme) {
+            return signature.verifies(VoteStatement.NAMESPACE, statement.toBytes());
+        }
+
+        @Override
+        public String toText() {
+            return signature.toText();
+        }
+
+        @Override
+        public QuorumProto.VoteSignature toProto() {
+            return QuorumProto.VoteSignature.newBuilder()
+                    .setSsh(ByteString.copyFrom(signature.toBytes()))
+                    .build();
+        }
+    }
+
+    /** A signature by a post-quantum or hybrid key, for which OpenSSH has no format. */
+    record PostQuantum(PublicKey publicKey, Signature signature) implements VoteSignature {
+        private static final Armor ARMOR = new Armor("QUORATE SIGNATURE");
+        private static final byte[] TAG = "quorate.statement.v1".getBytes(StandardCharsets.US_ASCII);
+
+        public PostQuantum {
+            if (publicKey.length() <= PublicKey.ADDRESS_BYTES) {
+                throw new IllegalArgumentException(
+                        "the signature is malformed: its key is too short to be post-quantum");
+            }
+        }
+
+        private static byte[] signedBytes(VoteStatement statement) {
+            byte[] text = statement.toBytes();
+            return ByteBuffer.allocate(TAG.length + text.length)
+                    .put(TAG)
+                    .put(text)
+                    .array();
+        }
+
+        @Override
+        public VoterKey key() {
+            return VoterKey.of(publicKey);
+        }
+
+        @Override
+        public boolean verifies(VoteStatement statement, CallContext context) {
+            return context.verifies(publicKey, signedBytes(statement), signature);
+        }
+
+        @Override
+        public boolean verifies(VoteStatement statement, SignatureScheme scheme) {
+            return scheme.verify(publicKey, signedBytes(statement), signature);
+        }
+
+        @Override
+        public String toText() {
+            return ARMOR.write(Encoding.encode(toProto()));
+        }
+
+        @Override
+        public QuorumProto.VoteSignature toProto() {
+            QuorumProto.VoteSignature.Builder out = QuorumProto.VoteSignature.newBuilder();
+            out.getPostQuantumBuilder()
+                    .setKey(ByteString.copyFrom(publicKey.toBytes()))
+                    .setSignature(ByteString.copyFrom(signature.toBytes()));
+            return out.build();
+        }
+    }
+
+    /** Signs a statement with one of our own keys. */
+    static VoteSignature sign(Signer signer, VoteStatement statement) {
+        return VoterKey.of(signer.publicKey()) instanceof VoterKey.Ssh
+                ? new Ssh(SshSignature.sign(signer, VoteStatement.NAMESPACE, statement.toBytes()))
+                : new PostQuantum(signer.publicKey(), signer.sign(PostQuantum.signedBytes(statement)));
+    }
+
+    /**
+     * Reads the text that {@code ssh-keygen -Y sign} or {@link #toText} wrote.
+     *
+     * @throws IllegalArgumentException with a sentence for the user, if it is malformed or not acceptable
+     */
+    static VoteSignature parse(String text) {
+        if (text.length() > MAX_TEXT_LENGTH) {
+            throw new IllegalArgumentException("a signature has at most " + MAX_TEXT_LENGTH + " characters");
+        }
+        if (PostQuantum.ARMOR.begins(text)) {
+            return of(Encoding.decodeStrictly(
+                    QuorumProto.VoteSignature.getDefaultInstance(), ByteString.copyFrom(PostQuantum.ARMOR.read(text))));
+        }
+        return new Ssh(SshSignature.parse(text));
+    }
+
+    /**
+     * Reads what {@link #toProto} wrote.
+     *
+     * @throws IllegalArgumentException as {@link #parse}
+     */
+    static VoteSignature of(QuorumProto.VoteSignature signature) {
+        QuorumProto.VoteSignature.PostQuantum postQuantum = signature.getPostQuantum();
+        return switch (signature.getKindCase()) {
+            case SSH -> new Ssh(SshSignature.decode(signature.getSsh().toByteArray()));
+            case POST_QUANTUM ->
+                new PostQuantum(
+                        PublicKey.of(postQuantum.getKey().toByteArray()),
+                        Signature.of(postQuantum.getSignature().toByteArray()));
+            case KIND_NOT_SET -> throw new IllegalArgumentException("the signature is missing");
+        };
+    }
+}

@@ -1,7 +1,11 @@
 package io.quorate.crypto.hash;
 
 import io.quorate.crypto.provider.CorrettoProvider;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.security.DigestException;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
@@ -28,6 +32,14 @@ public final class Sha256 {
         for (byte[] part : parts) {
             digest.update(part);
         }
+        return Hash.wrap(digest.digest());
+    }
+
+    /** Hashes all that a stream has left, without holding it in memory. */
+    public static Hash hash(InputStream in) throws IOException {
+        MessageDigest digest = DIGEST.get();
+        digest.reset();
+        in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         return Hash.wrap(digest.digest());
     }
 

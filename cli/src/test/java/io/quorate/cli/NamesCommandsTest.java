@@ -3,14 +3,12 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.rpc.CounterChain;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,35 +103,8 @@ class NamesCommandsTest {
     }
 
     @Test
-    void theGatePassesForThePolicysElectorsAndNotForAKeyThatApprovesItself() throws IOException {
-        Files.writeString(directory.resolve("policy.json"), """
-                {"chain": "%s", "electors": ["alice/qa", "alice/security"], "quorum": "majority"}""".formatted(
-                        GenesisFormat.read(cluster.genesisFile()).chain().hash()));
-        output("instance register qa");
-        output("instance register security");
-        output("instance register builder --prefix build- KEY");
-        output("vote --instance builder --decision build-1 --value yes --total-instances 1 KEY");
-        output("decision open build-2 --policy DIR/policy.json");
-        output("vote --instance qa --decision build-2 --value yes");
-        output("vote --instance security --decision build-2 --value yes");
-        String gate = "gate --expect yes --policy DIR/policy.json CHAIN ";
-
-        assertThat(output(gate + "alice/build-2")).startsWith("PASSED");
-        assertThat(error(gate + "build-2")).contains("full");
-        CommandResult alone = run(gate + "alice/build-1");
-        assertThat(alone.status()).isNotZero();
-        assertThat(alone.out()).startsWith("NOT PASSED").contains("no list of electors");
-
-        output("receipt --decision alice/build-1 --out DIR/alone.json");
-        CommandResult verified = CommandResult.of(
-                "verify",
-                directory.resolve("alone.json").toString(),
-                "--chain=" + cluster.genesisFile(),
-                "--policy=" + directory.resolve("policy.json"),
-                "--decision=alice/build-1",
-                "--expect=yes");
-        assertThat(verified.status()).isEqualTo(1);
-        assertThat(verified.out()).startsWith("NOT APPROVED").doesNotContain("proven:");
+    void theGateDoesNotLetTheNodeChooseWhoseTopicIsMeant() {
+        assertThat(error("gate --any-rules CHAIN build-2")).contains("full");
     }
 
     @Test

@@ -8,10 +8,11 @@ import java.util.Optional;
 
 /** The result of checking a receipt against a {@link Policy}. Only {@link Approved} is an approval. */
 public sealed interface Approval {
+    /** All votes of the signed decision that the receipt shows, also those that do not count; none if it shows no such decision. */
+    List<JudgedVote> votes();
+
     /**
      * The receipt is verified, and enough of the policy's approvers have signed for what the caller expects.
-     *
-     * @param votes all votes of the decision, also those that do not count
      */
     record Approved(Outcome.Proven proof, DecisionView decision, List<JudgedVote> votes) implements Approval {}
 
@@ -21,7 +22,6 @@ public sealed interface Approval {
      * @param reason for people
      * @param pending whether a later receipt may still be approved
      * @param decision empty if the receipt shows no decision on the topic
-     * @param votes all votes, if the decision is signed
      */
     record NotMet(
             Outcome.Proven proof,
@@ -33,7 +33,12 @@ public sealed interface Approval {
             implements Approval {}
 
     /** The receipt proves nothing. */
-    record Unproven(Outcome.Unproven refusal) implements Approval {}
+    record Unproven(Outcome.Unproven refusal) implements Approval {
+        @Override
+        public List<JudgedVote> votes() {
+            return List.of();
+        }
+    }
 
     /** The demands on a verified receipt, in the order in which they are checked. */
     enum Demand {

@@ -8,6 +8,7 @@ import io.quorate.api.module.ProtoJson;
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
@@ -31,8 +32,8 @@ public final class Statement {
      */
     public static String of(Outcome.Proven proven, ModuleSchemas schemas) {
         BlockHeader block = proven.under();
-        return claim(proven.claim(), block.time(), schemas) + ", as of block " + block.height() + " ("
-                + instant(block.time()) + "), finalized by voting power " + proven.signed() + " of " + proven.total();
+        return claim(proven, schemas) + ", as of block " + block.height() + " (" + instant(block.time())
+                + "), finalized by voting power " + proven.signed() + " of " + proven.total();
     }
 
     public static ObjectNode members(Outcome.Proven proven, ModuleSchemas schemas) {
@@ -88,12 +89,13 @@ public final class Statement {
         }
     }
 
-    private static String claim(Receipt.Claim claim, BlockTime time, ModuleSchemas schemas) {
+    private static String claim(Outcome.Proven proven, ModuleSchemas schemas) {
+        Receipt.Claim claim = proven.claim();
         if (claim instanceof Receipt.Entry entry) {
             return entry.value()
                     .map(value -> decoded(entry, schemas)
                             .map(json -> entry.kind() + " " + Quoted.of(entry.name()) + " is " + Json.printable(json))
-                            .orElseGet(() -> present(entry, value, time)))
+                            .orElseGet(() -> present(entry, value, proven)))
                     .orElseGet(() -> "there is no " + entry.kind() + " " + Quoted.of(entry.name()));
         }
         if (claim instanceof Receipt.Unexecuted unexecuted) {
@@ -113,11 +115,12 @@ public final class Statement {
         return Instant.ofEpochMilli(time.millis());
     }
 
-    private static String present(Receipt.Entry entry, byte[] value, BlockTime time) {
+    private static String present(Receipt.Entry entry, byte[] value, Outcome.Proven proven) {
         String name = entry.kind() + " " + Quoted.of(entry.name());
         try {
             return switch (entry.kind()) {
-                case LedgerEntries.DECISION -> name + " " + decision(Decision.fromBytes(value), time);
+                case LedgerEntries.DECISION ->
+                    name + " " + decision(ProvenDecision.of(proven).orElseThrow());
                 case LedgerEntries.KEY -> name + " " + stored(StoredValue.fromBytes(value));
                 default ->
                     name + " has the entry " + HexFormat.of().formatHex(value)
@@ -129,13 +132,26 @@ public final class Statement {
         }
     }
 
-    /** Evaluates the decision at the block's time, since its record may not show yet that a deadline has passed. */
-    private static String decision(Decision decision, BlockTime time) {
-        String is = "is " + decision.status(time);
-        String votes = " with " + decision.voteCount() + (decision.voteCount() == 1 ? " vote" : " votes");
-        return decision.result(time)
-                .map(result -> is + ": " + Quoted.of(result) + votes)
-                .orElseGet(() -> is + votes);
+    /** Beside a result it counts only the votes for that result, so that dissent does not read as support. */
+    private static String decision(DecisionView decision) {
+        String is = "is " + decision.status();
+        String votes = decision.voteCount() + (decision.voteCount() == 1 ? " vote" : " votes");
+        if (decision.result().isEmpty()) {
+            return is + " with " + votes;
+        }
+        String result = decision.result().get();
+        if (decision.pruned()) {
+            return is + ": " + Quoted.of(result) + " after " + votes;
+        }
+        long support = decision.votes().stream()
+                .filter(vote -> vote.value().equals(result))
+                .count();
+        long withdrawn = decision.signed().stream()
+                .flatMap(signed -> signed.ballots().stream())
+                .filter(ballot -> ballot.isInTally() && ballot.withdrawal().isPresent())
+                .count();
+        return is + ": " + Quoted.of(result) + " with " + (support == decision.voteCount() ? "" : support + " of ")
+                + votes + (withdrawn == 0 ? "" : " (" + withdrawn + " withdrawn since)");
     }
 
     private static String stored(StoredValue stored) {

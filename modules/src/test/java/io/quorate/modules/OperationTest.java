@@ -16,6 +16,8 @@ import io.quorate.chain.staking.StakingOperation.Unjail;
 import io.quorate.chain.staking.StakingResult;
 import io.quorate.crypto.hash.Blake3;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.approvals.Request;
+import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Decision;
@@ -83,8 +85,16 @@ class OperationTest {
                 new OpenDecision("t", GROUPED),
                 new CommitBallot("alice/i", "t", COMMITMENT),
                 new RevealBallot("alice/i", "t", "v", NONCE),
-                new PruneDecision("t"));
+                new PruneDecision("t"),
+                new OpenDecision("t", GROUPED, Optional.of(REQUEST)),
+                SignedPoll.signed(VoteStatement.vote(LedgerTestChain.ID, "t", REQUEST, "alice/i", "approve", "fine")),
+                SignedPoll.signed(VoteStatement.withdrawal(LedgerTestChain.ID, "t", REQUEST, "alice/i", "")),
+                new QuorumOperation.WithdrawVote("alice/i", "t", "left", Optional.empty()),
+                new QuorumOperation.CancelDecision("t"));
     }
+
+    private static final Request REQUEST =
+            new Request("one\ntwo", "https://example.org", List.of(SignedPoll.APP), Optional.of(new BlockTime(1000)));
 
     private static final DecisionRules LISTED = new DecisionRules(
             new Electorate.Listed(List.of("alice/b", "alice/a")),

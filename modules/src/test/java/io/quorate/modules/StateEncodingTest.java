@@ -3,6 +3,7 @@ package io.quorate.modules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.GoldenFiles;
+import io.quorate.modules.approvals.Request;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
@@ -32,5 +33,20 @@ class StateEncodingTest {
         assertThat(Decision.fromBytes(poll.chain.entries().get(LedgerQueries.decisionKey("anna/grouped")))
                         .result(poll.chain.time()))
                 .contains("yes");
+    }
+
+    @Test
+    void theEntriesOfASignedDecisionStayTheSame() {
+        SignedPoll poll = SignedPoll.ofFour().open();
+        poll.vote(Request.APPROVE, "alice/a", "bob/b");
+        poll.withdraw("alice/a");
+        poll.steal("bob/b");
+
+        GoldenFiles.check(
+                getClass(),
+                "signed-state.txt",
+                GoldenFiles.lines(poll.chain.entries()).stream()
+                        .filter(line -> line.startsWith("quorum/") || line.startsWith("members/keys/0000"))
+                        .toList());
     }
 }

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.cli.options.ReceiptTrust;
+import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
@@ -20,60 +20,71 @@ import io.quorate.protocol.types.Genesis;
 
 /** Prints what {@code quorate verify} found out about a receipt. Of a refused one it prints no content. */
 record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
-    private static final String PROVEN = "proven: ";
 
     void print(Outcome outcome) {
         if (json) {
             terminal.print(CliJson.pretty(described(outcome)));
             return;
         }
-        show(outcome, PROVEN);
+        show(outcome);
         if (outcome instanceof Outcome.Proven proven
                 && ReceiptTrust.decision(proven).isPresent()) {
-            terminal.print("note: whoever opened the decision chose its electors and rules; check them with --policy");
+            terminal.print(
+                    "note: this is no approval: the opener chose the rules, and no voter's signature was checked; use --policy");
         }
     }
 
-    void print(Approval approval) {
+    /** The verdict comes first. The validators' word comes last, as the verdict does not rest on it alone. */
+    void print(Approval approval, ApprovalText text) {
+        ObjectNode members = Json.object().put("approved", approval instanceof Approval.Approved);
+        String verdict;
+        Outcome outcome;
         if (approval instanceof Approval.Approved approved) {
-            print(
-                    approved.proof(),
-                    Json.object().put("approved", true),
-                    "APPROVED: " + Quoted.of(approved.decision().topic()) + " is decided: "
-                            + Quoted.of(approved.decision().result().orElseThrow()) + ", and meets the policy");
+            verdict = "APPROVED: " + text.reason(approved);
+            outcome = approved.proof();
         } else if (approval instanceof Approval.NotMet unmet) {
-            print(
-                    unmet.proof(),
-                    Json.object()
-                            .put("approved", false)
-                            .put("check", unmet.demand().id())
-                            .put("reason", unmet.reason()),
-                    "NOT APPROVED at check " + unmet.demand().id() + ": " + unmet.reason());
-        } else if (approval instanceof Approval.Unproven unproven) {
-            print(unproven.refusal(), Json.object().put("approved", false), "NOT APPROVED: the receipt proves nothing");
-        }
-    }
-
-    private void print(Outcome outcome, ObjectNode members, String verdict) {
-        boolean approved = members.path("approved").booleanValue();
-        if (json) {
-            terminal.print(CliJson.pretty(members.setAll(described(outcome))));
+            verdict = "NOT APPROVED at check " + unmet.demand().id() + ": " + text.reason(unmet);
+            outcome = unmet.proof();
+            members.put("check", unmet.demand().id())
+                    .put("reason", unmet.reason())
+                    .put("pending", unmet.pending());
         } else {
-            terminal.show(verdict);
-            // Below a negative verdict, a line that begins with "proven" would read as a success.
-            show(outcome, approved ? PROVEN : "the receipt is genuine, but does not meet the policy; it shows: ");
+            verdict = "NOT APPROVED: the receipt proves nothing";
+            outcome = ((Approval.Unproven) approval).refusal();
+        }
+        if (json) {
+            terminal.print(CliJson.pretty(members.<ObjectNode>set("votes", ApprovalText.votes(approval))
+                    .setAll(described(outcome))));
+            return;
+        }
+        terminal.show(verdict);
+        text.printDetails(approval);
+        if (outcome instanceof Outcome.Proven proven) {
+            terminal.print("receipt    " + Statement.of(proven, GenesisFormat.schemas(genesis)));
+            if (approval instanceof Approval.Approved
+                    && text.expected().maxAge().isEmpty()) {
+                terminal.print(
+                        "note: the receipt cannot show a withdrawal after its block; limit its age with --max-age");
+            }
+            printAssumptions(proven);
+        } else {
+            show(outcome);
         }
     }
 
-    private void show(Outcome outcome, String introduction) {
+    private void show(Outcome outcome) {
         if (outcome instanceof Outcome.Unproven refused) {
             String hint = refused.check() == Check.CHAIN ? "; check that --chain names the network you trust" : "";
             terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason() + hint);
             return;
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
-        terminal.print(introduction + Statement.of(proven, GenesisFormat.schemas(genesis)));
+        terminal.print("proven: " + Statement.of(proven, GenesisFormat.schemas(genesis)));
         ReceiptTrust.decision(proven).ifPresent(decision -> DecisionText.print(DecisionJson.whole(decision), terminal));
+        printAssumptions(proven);
+    }
+
+    private void printAssumptions(Outcome.Proven proven) {
         if (!genesis.scheme().equals(SignatureSchemes.ed25519().id())) {
             terminal.print("signed with " + String.join(" and ", proven.schemes()));
         }

@@ -1,9 +1,11 @@
 package io.quorate.cli.audit;
 
 import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.cli.options.ExpectationOptions;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Approval;
 import io.quorate.client.Expectation;
@@ -19,8 +21,6 @@ import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -32,15 +32,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         header = "Verify a receipt offline against the genesis file, or a node's database and journal.",
-        description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a"
-                + " usage error. Anybody may open a decision with any rules: to check an approval, use --policy. The status"
-                + " is then 0 only if the receipt also meets the policy.%n",
+        description =
+                "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a"
+                        + " usage error. To check an approval, use --policy, --decision and the artifact's --file. The command then"
+                        + " verifies the approvers' own signatures and prints a row for each vote, and the status is 0 only if the policy is met.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
             "  quorate verify receipt.json --chain genesis.json",
-            "  quorate verify receipt.json --chain genesis.json --policy policy.json --decision acme/release-7 --expect approve",
+            "  quorate verify receipt.json --chain genesis.json --policy policy.json --decision acme/release-7 --file app.tar.gz",
             "  quorate verify --base-path /var/lib/quorate --chain genesis.json"
         })
 public final class VerifyCommand implements Callable<Integer> {
@@ -72,11 +73,15 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--decision", paramLabel = "TOPIC", description = "With --policy: the decision's full topic.")
     private Optional<String> topic = Optional.empty();
 
+    @Mixin
+    private final ExpectationOptions expectation = new ExpectationOptions();
+
     @Option(
-            names = "--expect",
-            paramLabel = "VALUE",
-            description = "With --policy: the expected result, such as approve.")
-    private Optional<String> expected = Optional.empty();
+            names = "--export",
+            paramLabel = "DIR",
+            description = "With --policy: write the statements and signatures that count, and an allowed_signers file,"
+                    + " to this new directory, for ssh-keygen -Y verify.")
+    private Optional<Path> export = Optional.empty();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -93,8 +98,11 @@ public final class VerifyCommand implements Callable<Integer> {
         if (file.isPresent() == basePath.isPresent()) {
             throw OperatorException.usage("verify: specify either a receipt file or --base-path DIR");
         }
-        if (policyFile.isGiven() != topic.isPresent() || topic.isPresent() != expected.isPresent()) {
-            throw OperatorException.usage("--policy, --decision and --expect must be used together");
+        if (policyFile.isGiven() != topic.isPresent()) {
+            throw OperatorException.usage("--policy and --decision must be used together");
+        }
+        if (!policyFile.isGiven() && (expectation.needPolicy() || expectation.hasValue() || export.isPresent())) {
+            throw OperatorException.usage("--file, --subject, --expect, --max-age and --export require --policy");
         }
         if (basePath.isPresent() && policyFile.isGiven()) {
             throw OperatorException.usage("--policy requires a receipt file, not --base-path");
@@ -106,22 +114,33 @@ public final class VerifyCommand implements Callable<Integer> {
         ReceiptReport report = new ReceiptReport(genesis, terminal, json);
         Optional<Policy> policy = policyFile.read(trusted);
         if (policy.isPresent()) {
-            Approval approval = PolicyOption.verifier(policy.get(), genesis)
-                    .verify(
-                            bytes(file.orElseThrow()),
-                            new Expectation(
-                                    topic.orElseThrow(),
-                                    expected.orElseThrow(),
-                                    List.of(),
-                                    Instant.now(),
-                                    Optional.empty()));
-            report.print(approval);
-            return approval instanceof Approval.Approved ? 0 : 1;
+            return checkApproval(genesis, policy.get(), report);
         }
         Optional<Pin> pin = trusted.pin();
         Outcome outcome = new OfflineVerifier(genesis).verify(bytes(file.orElseThrow()), pin);
         report.print(outcome);
         return outcome instanceof Outcome.Proven ? 0 : 1;
+    }
+
+    private int checkApproval(Genesis genesis, Policy policy, ReceiptReport report) {
+        Optional<SignatureExport> files = export.map(directory -> new SignatureExport(directory, policy));
+        files.ifPresent(SignatureExport::requireEmpty);
+        Expectation expected =
+                expectation.read(topic.orElseThrow(), Optional.empty()).get();
+        Approval approval = PolicyOption.verifier(policy, genesis).verify(bytes(file.orElseThrow()), expected);
+        report.print(approval, new ApprovalText(policy, expected, terminal));
+        if (!(approval instanceof Approval.Approved approved)) {
+            files.ifPresent(unused ->
+                    terminal.err().println("quorate: nothing was exported, because the receipt is not approved"));
+            return 1;
+        }
+        if (files.isPresent()) {
+            // With --json, standard output holds only the JSON.
+            files.get()
+                    .write(approved.decision(), expected.topic(), approved.votes())
+                    .forEach((json ? terminal.err() : terminal.out())::println);
+        }
+        return 0;
     }
 
     private static byte[] bytes(Path file) {

@@ -18,21 +18,22 @@ import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * Asks a node for a decision. With a verifier it reads nothing but receipts, so all that it returns is proven.
  *
  * @param needsReceipt whether the end of the decision needs a receipt
  * @param verifier checks the receipt; without one the node is trusted
- * @param hopeless whether a verified receipt shows that waiting for the end of the decision is pointless
+ * @param pending why to go on waiting after a verified receipt of the decision, or empty to end the wait; without it, the
+ *     wait ends when the decision is closed
  */
 record DecisionProbe(
         RpcClient client,
         String topic,
         boolean needsReceipt,
         Optional<ReceiptTrust> verifier,
-        Predicate<Receipt> hopeless)
+        Optional<Function<Receipt, Optional<String>>> pending)
         implements DecisionWait.Poller {
     private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node's receipt is for an older state";
@@ -44,7 +45,7 @@ record DecisionProbe(
     private static final long MAX_CHARACTERS = 64 << 20;
 
     DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier) {
-        this(client, topic, needsReceipt, verifier, receipt -> false);
+        this(client, topic, needsReceipt, verifier, Optional.empty());
     }
 
     @Override
@@ -132,9 +133,13 @@ record DecisionProbe(
         if (decision.isEmpty()) {
             return new DecisionWait.Waiting(decision, unopened());
         }
-        return decision.get().opened().status().isClosed() || hopeless.test(receipt)
-                ? new DecisionWait.Closed(decision.get(), Optional.of(receipt))
-                : new DecisionWait.Waiting(decision, progress(decision.get()));
+        Optional<String> reason = pending.isPresent()
+                ? pending.get().apply(receipt)
+                : Optional.of(progress(decision.get()))
+                        .filter(unused -> !decision.get().opened().status().isClosed());
+        return reason.isPresent()
+                ? new DecisionWait.Waiting(decision, reason.get())
+                : new DecisionWait.Closed(decision.get(), Optional.of(receipt));
     }
 
     /** Adds a receipt, unverified, to what the node reported. */

@@ -6,27 +6,26 @@ import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.text.Durations;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Names;
+import io.quorate.cli.options.ExpectationOptions;
 import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Approval;
-import io.quorate.client.Expectation;
 import io.quorate.client.Policy;
-import io.quorate.client.PolicyVerifier;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,23 +36,24 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate gate}: waits for a decision, and reports its outcome in the exit status. */
 @Command(
         name = "gate",
-        header = "Wait for a decision, and report its outcome in the exit status.",
+        header = "Wait until an artifact is approved, and report the outcome in the exit status.",
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
-            "0:Decided for the expected value.",
-            GateCommand.REJECTED + ":Decided for another value, closed without a result, or not by the policy.",
+            "0:The policy is met. With --any-rules: decided for the expected value.",
+            GateCommand.REJECTED + ":The policy can no longer be met. With --any-rules: closed in any other way.",
             GateCommand.TIMED_OUT + ":Timed out.",
             GateCommand.FAILED + ":The command failed."
         },
         description = {
-            "%nAnybody may open a decision with any rules, so say whose approval counts with --policy.",
-            "The command also waits for a decision that is not open yet, and retries while no node is" + " reachable.%n"
+            "%nThe command verifies the approvers' own signatures under the keys of --policy, as quorate verify does, and"
+                    + " accepts only a receipt that is at most --max-age old, by default 5m.",
+            "It also waits for a decision that is not open yet, and retries while no node is reachable.%n"
         },
         sortOptions = false,
         footer = {
             "",
             "Example:",
-            "  quorate gate acme/release-7 --expect approve --policy policy.json --timeout 2h --chain genesis.json"
+            "  quorate gate acme/release-7 --policy policy.json --file app.tar.gz --timeout 2h --chain genesis.json"
         })
 public final class GateCommand implements Callable<Integer> {
     static final int REJECTED = 1;
@@ -61,36 +61,36 @@ public final class GateCommand implements Callable<Integer> {
     static final int FAILED = 4;
     private static final Duration FINAL_POLL_TIMEOUT = Duration.ofSeconds(1);
 
+    /** Well above the longest interval between blocks, which is a minute. */
+    private static final Duration DEFAULT_MAX_AGE = Duration.ofMinutes(5);
+
     private final Terminal terminal;
 
     @Parameters(paramLabel = "TOPIC", description = "The decision's full topic.")
     private String topic = "";
 
-    @Option(
-            names = "--expect",
-            required = true,
-            paramLabel = "VALUE",
-            description = "The expected result, such as approve.")
-    private String expected = "";
-
     @Mixin
     private final PolicyOption policyFile = new PolicyOption();
 
+    @Mixin
+    private final ExpectationOptions expectation = new ExpectationOptions();
+
     @Option(
             names = "--any-rules",
-            description = "Instead of --policy: accept the outcome whoever voted, and by whatever rules.")
+            description =
+                    "Instead of --policy: wait until the decision is closed, and accept its result whoever voted and by whatever rules. This is no approval.")
     private boolean anyRules;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description = "How long to wait, such as 30m or 2h. 0s checks once. Default: until the decision is closed.")
+            description = "How long to wait, such as 30m or 2h. 0s checks once. Default: until the outcome is known.")
     private Optional<String> timeout = Optional.empty();
 
     @Option(
             names = "--receipt",
             paramLabel = "FILE",
-            description = "Write the receipt of the closed decision to this file, for quorate verify.")
+            description = "Write the receipt that shows the outcome to this file, for quorate verify.")
     private Optional<Path> file = Optional.empty();
 
     @Option(
@@ -140,56 +140,91 @@ public final class GateCommand implements Callable<Integer> {
             throw OperatorException.usage("gate: " + Quoted.of(topic) + " is not a full topic: write MEMBER/NAME");
         }
         Optional<Policy> policy = policyFile.read(trusted);
-        Optional<Pin> pin = policy.map(Policy::trusted).orElseGet(trusted::pin);
-        Optional<ReceiptTrust> verifier = given.map(trust -> new ReceiptTrust(trust.genesis(), pin));
-        Optional<PolicyVerifier> judge = policy.map(
-                demands -> PolicyOption.verifier(demands, verifier.orElseThrow().genesis()));
-        DecisionProbe probe = new DecisionProbe(
-                client(limit),
-                topic,
-                file.isPresent(),
-                verifier,
-                receipt -> judge.flatMap(by -> unmet(by, receipt))
-                        .filter(unmet -> !unmet.pending())
-                        .isPresent());
-        DecisionWait.Outcome outcome = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress).until(limit);
+        if (policy.isPresent()) {
+            return awaitApproval(policy.get(), given.orElseThrow().genesis(), limit);
+        }
+        if (expectation.needPolicy()) {
+            throw OperatorException.usage("--file, --subject and --max-age require --policy");
+        }
+        return awaitResult(given, limit);
+    }
 
+    private int awaitApproval(Policy policy, Genesis genesis, Optional<Duration> limit) throws InterruptedException {
+        ApprovalWatch watch = new ApprovalWatch(
+                PolicyOption.verifier(policy, genesis), expectation.read(topic, Optional.of(DEFAULT_MAX_AGE)));
+        Optional<ReceiptTrust> trust = Optional.of(new ReceiptTrust(genesis, policy.trusted()));
+        DecisionWait.Outcome outcome =
+                await(new DecisionProbe(client(limit), topic, true, trust, Optional.of(watch::pending)), limit);
+        ApprovalText text = new ApprovalText(policy, watch.expected(), terminal);
+        Optional<Approval> approval = watch.latest();
+        String verdict = "";
+        ObjectNode details = Json.object();
+        if (approval.isPresent()) {
+            details.set("votes", ApprovalText.votes(approval.get()));
+            if (approval.get() instanceof Approval.NotMet unmet) {
+                details.put("check", unmet.demand().id());
+                verdict = "NOT PASSED at check " + unmet.demand().id() + ": " + text.reason(unmet);
+            } else if (approval.get() instanceof Approval.Approved approved) {
+                verdict = "PASSED: " + text.reason(approved);
+            }
+        }
+        boolean approved = approval.filter(Approval.Approved.class::isInstance).isPresent();
+        return report(outcome, trust, approved, verdict, details, () -> approval.ifPresent(text::printDetails));
+    }
+
+    private int awaitResult(Optional<ReceiptTrust> trust, Optional<Duration> limit) throws InterruptedException {
+        DecisionWait.Outcome outcome = await(new DecisionProbe(client(limit), topic, file.isPresent(), trust), limit);
+        return report(outcome, trust, outcome.decided(expectation.value()), verdict(outcome), Json.object(), () -> {
+            outcome.decision().ifPresent(decision -> DecisionText.print(decision, terminal));
+            if (trust.isEmpty() && outcome.decision().isPresent()) {
+                terminal.print("note: this is the node's word; nothing is verified without --chain");
+            }
+        });
+    }
+
+    private DecisionWait.Outcome await(DecisionProbe probe, Optional<Duration> limit) throws InterruptedException {
+        DecisionWait.Outcome outcome = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress).until(limit);
         outcome.receipt().ifPresent(this::write);
-        Optional<Approval.NotMet> unmet = outcome.closed()
-                ? judge.flatMap(by -> unmet(by, outcome.receipt().orElseThrow()))
-                : Optional.empty();
-        boolean approved = outcome.decided(expected) && unmet.isEmpty();
-        String verdict = verdict(outcome, unmet)
-                + (outcome.closed() && verifier.isPresent() ? " (proven " + TrustedOption.from(pin) + ")" : "");
+        return outcome;
+    }
+
+    /**
+     * Prints the outcome, and returns the exit status.
+     *
+     * @param ending the verdict, unless the wait timed out
+     * @param details further members of the JSON output
+     * @param printDetails prints the lines below the verdict
+     */
+    private int report(
+            DecisionWait.Outcome outcome,
+            Optional<ReceiptTrust> trust,
+            boolean passed,
+            String ending,
+            ObjectNode details,
+            Runnable printDetails) {
+        boolean proven = outcome.closed() && trust.isPresent();
+        Optional<Pin> pin = trust.flatMap(ReceiptTrust::trusted);
+        String verdict = outcome.closed()
+                ? ending + (proven ? " (proven " + TrustedOption.from(pin) + ")" : "")
+                : "TIMED OUT: no outcome of " + Quoted.of(topic) + " is known after " + timeout.orElseThrow() + ": "
+                        + outcome.reason();
         ObjectNode answer = Json.object()
-                .put("approved", approved)
+                .put("approved", passed)
                 .put("timedOut", !outcome.closed())
-                .put("proven", outcome.closed() && verifier.isPresent())
-                .put("pinned", outcome.closed() && pin.isPresent())
+                .put("proven", proven)
+                .put("pinned", proven && pin.isPresent())
                 .put("anyRules", anyRules)
-                .put("verdict", verdict);
-        unmet.ifPresent(why -> answer.put("check", why.demand().id()));
+                .put("verdict", verdict)
+                .setAll(details);
         outcome.decision().ifPresent(decision -> answer.set("decision", Json.of(decision)));
         if (!node.printed(answer, terminal)) {
             terminal.show(verdict);
-            outcome.decision().ifPresent(decision -> DecisionText.print(decision, terminal));
-            if (verifier.isEmpty() && outcome.decision().isPresent()) {
-                terminal.print("note: this is the node's word; nothing is verified without --chain");
-            }
+            printDetails.run();
         }
         if (!outcome.closed()) {
             return TIMED_OUT;
         }
-        return approved ? 0 : REJECTED;
-    }
-
-    private Optional<Approval.NotMet> unmet(PolicyVerifier judge, Receipt verified) {
-        Approval approval =
-                judge.verify(verified, new Expectation(topic, expected, List.of(), Instant.now(), Optional.empty()));
-        if (approval instanceof Approval.Unproven unproven) {
-            throw new IllegalStateException("a verified receipt was refused: " + unproven.refusal());
-        }
-        return approval instanceof Approval.NotMet unmet ? Optional.of(unmet) : Optional.empty();
+        return passed ? 0 : REJECTED;
     }
 
     /** No node can delay the command beyond its timeout, except for the final poll. */
@@ -212,20 +247,12 @@ public final class GateCommand implements Callable<Integer> {
         });
     }
 
-    private String verdict(DecisionWait.Outcome outcome, Optional<Approval.NotMet> unmet) {
+    private String verdict(DecisionWait.Outcome outcome) {
         String name = Quoted.of(topic);
-        if (!outcome.closed()) {
-            return "TIMED OUT: no outcome of " + name + " is known after "
-                    + timeout.orElseThrow(() -> new IllegalStateException("timed out without a timeout"))
-                    + ": " + outcome.reason();
-        }
-        if (unmet.filter(why -> why.demand() != Approval.Demand.RESULT).isPresent()) {
-            return "NOT PASSED: " + name + " does not meet the policy: "
-                    + unmet.orElseThrow().reason();
-        }
+        String expected = expectation.value();
         if (outcome.decided(expected)) {
             return "PASSED: " + name + " is decided: " + Quoted.of(expected)
-                    + (anyRules ? ", by electors and rules that were not checked" : ", and meets the policy");
+                    + ", by electors and rules that were not checked";
         }
         return "NOT PASSED: " + name
                 + outcome.result()

@@ -18,7 +18,7 @@ public final class PolicyOption {
             names = "--policy",
             paramLabel = "FILE",
             description =
-                    "A JSON file with the chain id, the electors and the rule that an approval needs: see verifying.md.")
+                    "A JSON file with the approvers, their public keys, and how many must sign: see quorate policy create.")
     private Optional<Path> file = Optional.empty();
 
     public boolean isGiven() {

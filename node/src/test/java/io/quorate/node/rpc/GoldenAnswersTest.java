@@ -12,6 +12,8 @@ import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.crypto.ssh.SshPublicKey;
+import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.codec.SigningBytes;
@@ -27,12 +29,14 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -149,6 +153,7 @@ class GoldenAnswersTest {
         transactionsAndValues();
         chain();
         governance();
+        approvals();
         consensus();
         operator();
         String now = transcript.toString();
@@ -195,6 +200,36 @@ class GoldenAnswersTest {
         call("system.quorum.reveal", reveal);
         call("system.get_state", "{'limit':3}");
         call("system.get_state", "['dated']");
+    }
+
+    private void approvals() {
+        Signer ann = DevelopmentKeys.BOB.owner().signer();
+        call("system.register", "{'instanceId':'ann','sshKey':'" + SshPublicKey.ofEd25519(ann.publicKey()) + "'}");
+        String request =
+                "'request':{'description':'Release 1','link':'https://example.org','subjects':[{'name':'app','sha256':'"
+                        + "ab".repeat(32) + "'}]}";
+        for (String topic : List.of("one", "two", "three")) {
+            call("system.quorum.open", "{'decision':'alice/" + topic + "','instances':['ann']," + request + "}");
+        }
+        call("system.quorum.list", "{'waitingFor':'alice','limit':1}");
+        for (String topic : List.of("alice/one", "alice/two")) {
+            String vote = "'instanceId':'ann','decision':'" + topic + "','value':'approve','comment':'fine'";
+            call("system.quorum.relay_vote", "{" + vote + "," + signature(ann, vote) + "}");
+        }
+        String withdrawal = "'instanceId':'ann','decision':'alice/one'";
+        call("system.quorum.relay_withdrawal", "{" + withdrawal + "," + signature(ann, withdrawal) + "}");
+        call("system.quorum.withdraw", "['ann','alice/two','has left']");
+        call("system.quorum.cancel", "['alice/three']");
+        call("system.revoke", "{'instanceId':'ann','stolen':true}");
+        call("system.quorum.list", "{'signed':true}");
+        call("system.instances", "{'member':'alice','after':'alice/a'}");
+    }
+
+    private String signature(Signer signer, String parameters) {
+        byte[] statement = textOf("system.quorum.statement", "{" + parameters + "}", "/statement")
+                .getBytes(StandardCharsets.UTF_8);
+        return "'signature':'"
+                + SshSignature.sign(signer, "quorate-vote", statement).toText().replace("\n", "") + "'";
     }
 
     private void transactionsAndValues() {

@@ -12,7 +12,6 @@ import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.RejectionCode;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +45,8 @@ final class StatementRelay {
             throws RpcException {
         RegisterMethods.requireRunning(node);
         Ballot ballot = new Ballot(instance, topic);
-        return reads.read(ReadOptions.from(Height.ZERO), caller, (state, asOf) -> {
+        // A stale node would pass the same trial again and again.
+        return reads.read(ReadOptions.DEFAULT, caller, (state, asOf) -> {
                     // The trial comes first, or invalid statements could keep the voter's own one out.
                     calls.requireSuccess(state, operator, operation);
                     return ballot;

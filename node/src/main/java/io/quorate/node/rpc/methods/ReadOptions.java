@@ -20,7 +20,8 @@ public record ReadOptions(
     private static final String STALE = "stale";
     private static final String LINEARIZABLE = "linearizable";
 
-    static final ReadOptions DEFAULT = new ReadOptions(Height.ZERO, BOUNDED);
+    /** The newest state, unless the node knows that it is stale. */
+    public static final ReadOptions DEFAULT = new ReadOptions(Height.ZERO, BOUNDED);
 
     /** Any state from this block on, however old. */
     public static ReadOptions from(Height height) {

@@ -16,6 +16,9 @@ enum MethodKind {
     static MethodKind of(String method) {
         return switch (method) {
             case "system.get_state",
+                    "system.instances",
+                    "system.quorum.list",
+                    "system.quorum.statement",
                     "kv.get",
                     "module.query",
                     "kv.prove",

@@ -1,35 +1,40 @@
 package io.quorate.cli.devnet;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.LedgerAnswers.Registered;
-import io.quorate.api.rpc.LedgerAnswers.State;
-import io.quorate.api.rpc.LedgerAnswers.Voted;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
+import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
-import java.io.IOException;
-import java.time.Duration;
+import io.quorate.protocol.types.Genesis;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 
 /**
- * The devnet's demonstration: three instances vote on an example decision through three validators, and each step is
- * printed.
+ * The devnet's demonstration, of which each step is printed: three instances vote on an example decision through three
+ * validators, and then approvers sign a release.
  */
 final class Demonstration {
     private static final int INSTANCES = 3;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final String RESULT = "blue";
 
     private final Terminal terminal;
-    private final List<ValidatorProcess> validators;
-    private final String topic = "demo-" + Long.toString(System.currentTimeMillis() / 1000, 36);
+    private final Genesis genesis;
+    private final List<DemoNode> nodes;
+    private final String run = Long.toString(System.currentTimeMillis() / 1000, 36);
+    private final String topic = "demo-" + run;
 
-    Demonstration(Terminal terminal, List<ValidatorProcess> validators) {
+    Demonstration(Terminal terminal, Genesis genesis, List<ValidatorProcess> validators) {
         this.terminal = terminal;
-        this.validators = validators;
+        this.genesis = genesis;
+        this.nodes = validators.stream()
+                .map(validator -> new DemoNode(validator, terminal))
+                .toList();
     }
 
     void run() throws InterruptedException {
@@ -37,41 +42,38 @@ final class Demonstration {
                 "Decision " + topic + ": which colour? Three instances may vote, each through its own validator;");
         terminal.print("it is decided as soon as a majority, two of three, has voted.");
         for (int i = 0; i < INSTANCES; i++) {
-            register(i);
+            long start = System.nanoTime();
+            at(i).register(Json.object().put("instanceId", instance(i)));
+            at(i).printStep("registers " + instance(i), "done", start);
         }
-        vote(0, "blue");
-        vote(1, "blue");
+        vote(0);
+        vote(1);
         voteAfterDecision(2, "green");
-        for (ValidatorProcess validator : validators) {
-            awaitResult(validator);
+        for (DemoNode node : nodes) {
+            printResult(node);
         }
-        terminal.print("Final on all " + validators.size()
+        terminal.print("Final on all " + nodes.size()
                 + ": the decision can no longer change, and every validator can prove it.");
+        terminal.print("");
+        new ApprovalDemonstration(terminal, genesis, List.of(at(0), at(1), at(2)), releaseTopic()).run();
     }
 
-    /** The command that shows the decision while the validators run. */
+    /** The command that shows the approval while the validators run. */
     String showCommand() {
-        return "quorate decision show " + topic + " --rpc "
-                + at(validators.size() - 1).rpcUrl();
+        return "quorate decision show " + releaseTopic() + " --rpc "
+                + at(nodes.size() - 1).process().rpcUrl();
     }
 
-    private ValidatorProcess at(int index) {
-        return validators.get(index % validators.size());
+    private String releaseTopic() {
+        return Names.of(at(0).name(), "release-" + run);
+    }
+
+    private DemoNode at(int index) {
+        return nodes.get(index % nodes.size());
     }
 
     private static String instance(int index) {
         return "painter-" + (index + 1);
-    }
-
-    private void register(int index) throws InterruptedException {
-        ObjectNode parameters = Json.object().put("instanceId", instance(index));
-        long start = System.nanoTime();
-        var result = call(at(index), "system.register", parameters, Registered.class);
-        printStep(
-                index,
-                "registers " + instance(index),
-                result.height().map(height -> "in block " + height).orElse("registered before"),
-                start);
     }
 
     private ObjectNode ballot(int index, String value) {
@@ -82,74 +84,49 @@ final class Demonstration {
                 .put("totalInstances", INSTANCES);
     }
 
-    private void vote(int index, String value) throws InterruptedException {
+    private void vote(int index) throws InterruptedException {
         long start = System.nanoTime();
-        var result = call(at(index), "system.quorum.vote", ballot(index, value), Voted.class);
-        String outcome = result.finalDecision().isPresent()
-                ? "decided: " + Quoted.of(result.finalDecision().orElseThrow())
-                : "vote " + result.voteCount() + ", not decided yet";
-        printStep(index, instance(index) + " votes " + value, outcome, start);
+        DecisionJson after = at(index)
+                .change(
+                        "system.quorum.vote",
+                        ballot(index, RESULT),
+                        decision -> decision.opened().voteCount() > index);
+        String outcome = after.ended()
+                .result()
+                .map(result -> "decided: " + Quoted.of(result))
+                .orElse("vote " + after.opened().voteCount() + ", not decided yet");
+        at(index).printStep(instance(index) + " votes " + RESULT, outcome, start);
     }
 
+    /** The decision is final, so this vote can never count, however often it is sent. */
     private void voteAfterDecision(int index, String value) throws InterruptedException {
         long start = System.nanoTime();
-        try {
-            var unused = at(index).client().tryCall("system.quorum.vote", ballot(index, value), Voted.class);
-        } catch (RpcErrorException e) {
-            printStep(index, instance(index) + " votes " + value, "refused: " + e.getMessage(), start);
-            return;
-        } catch (IOException e) {
-            throw OperatorException.failure(
-                    "the demonstration failed at " + at(index).name() + ": " + e.getMessage(), e);
-        }
-        throw OperatorException.failure("the demonstration failed: a vote counted after the decision");
-    }
-
-    private void printStep(int index, String what, String outcome, long start) {
-        terminal.printf(
-                "  %-9s %-24s %s  (%d ms)", at(index).name(), what, outcome, (System.nanoTime() - start) / 1_000_000);
-    }
-
-    /** Retries until the validators have connected, because no call can become final before. */
-    private static <T extends Record> T call(
-            ValidatorProcess validator, String method, ObjectNode parameters, Class<T> type)
-            throws InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
+        String refusal = at(index).await("a vote after the decision", () -> {
             try {
-                return validator.client().tryCall(method, parameters, type);
-            } catch (RpcErrorException | IOException e) {
-                if (!validator.isAlive() || System.nanoTime() > end) {
-                    throw OperatorException.failure(
-                            "the demonstration failed at " + validator.name() + ": "
-                                    + validator.exitMessage().orElse(method + ": " + e.getMessage()),
-                            e);
+                JsonNode result = at(index).call("system.quorum.vote", ballot(index, value));
+                if (result.path("voted").booleanValue()) {
+                    throw OperatorException.failure("the demonstration failed: a vote counted after the decision");
                 }
-                TimeUnit.MILLISECONDS.sleep(100);
+                return Optional.empty();
+            } catch (RpcErrorException e) {
+                return e.code() == ErrorCode.TRANSACTION_FAILED.number()
+                        ? Optional.ofNullable(e.getMessage())
+                        : Optional.empty();
             }
-        }
+        });
+        at(index).printStep(instance(index) + " votes " + value, "refused: " + refusal, start);
     }
 
-    private void awaitResult(ValidatorProcess validator) throws InterruptedException {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        String result = "";
-        while (result.isEmpty() && System.nanoTime() < end) {
-            State state = call(validator, "system.get_state", Json.object().put("decision", topic), State.class);
-            result = state.decision().flatMap(found -> found.ended().result()).orElse("");
-            if (result.isEmpty()) {
-                TimeUnit.MILLISECONDS.sleep(50);
-            } else {
-                terminal.printf(
-                        "  %-9s result: %s, decided in block %s",
-                        validator.name(),
-                        result,
-                        RpcClient.required(
-                                state.decision().flatMap(found -> found.ended().decidedHeight())));
-            }
+    private void printResult(DemoNode node) throws InterruptedException {
+        DecisionJson.Ended ended = node.awaitDecision(
+                        topic, decision -> decision.ended().result().isPresent())
+                .ended();
+        if (!ended.result().equals(Optional.of(RESULT))) {
+            throw OperatorException.failure("the demonstration failed: " + node.name() + " reports "
+                    + Quoted.of(ended.result().orElseThrow()));
         }
-        if (!result.equals("blue")) {
-            throw OperatorException.failure(
-                    "the demonstration failed: " + validator.name() + " reports \"" + result + "\"");
-        }
+        terminal.printf(
+                "  %-9s result: %s, decided in block %s",
+                node.name(), RESULT, RpcClient.required(ended.decidedHeight()));
     }
 }

@@ -58,8 +58,8 @@ final class Devnet implements AutoCloseable {
         return List.copyOf(validators);
     }
 
-    /** Starts all validators, and returns when each of them answers. */
-    void start(int count) throws InterruptedException {
+    /** Starts all validators, and returns their genesis when each of them answers. */
+    Genesis start(int count) throws InterruptedException {
         terminal.print("Starting " + count + (count == 1 ? " validator" : " validators") + "; data and logs are in "
                 + directory + (temporary ? ", deleted on exit (unless --keep is set)" : ""));
         List<Identity> identities = new ArrayList<>();
@@ -67,6 +67,7 @@ final class Devnet implements AutoCloseable {
             identities.add(identity(i));
         }
         String chain = chain(identities);
+        Genesis genesis = Chains.load(chain);
         List<String> jars = modules.copyTo(directory).stream()
                 .map(name -> "--module=" + directory.resolve(name))
                 .toList();
@@ -81,7 +82,7 @@ final class Devnet implements AutoCloseable {
             bootnodePort = bootnodePort == 0 ? own.peers() : bootnodePort;
             synchronized (this) {
                 if (closed) {
-                    return;
+                    return genesis;
                 }
                 validators.add(ValidatorProcess.start(
                         directory,
@@ -110,6 +111,7 @@ final class Devnet implements AutoCloseable {
         terminal.print(
                 "Crash faults tolerated: " + crashFaults + ". Byzantine faults tolerated: " + byzantineFaults + ".");
         terminal.print("");
+        return genesis;
     }
 
     /** A validator's keys, and the command-line arguments that select them. */

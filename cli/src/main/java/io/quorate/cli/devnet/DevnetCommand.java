@@ -6,6 +6,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Genesis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Option;
         header = "Run several validators on this machine, with a demonstration.",
         description = {
             "",
-            "Each validator runs in its own process. After an example decision, a live view runs until"
+            "Each validator runs in its own process. After an example decision and a signed approval, a live view runs until"
                     + " Ctrl-C stops all validators.",
             ""
         },
@@ -53,7 +54,7 @@ public final class DevnetCommand implements Callable<Integer> {
     @Option(names = "--keep", description = "Keep the temporary directory on exit.")
     private boolean keep;
 
-    @Option(names = "--exit-after-demo", description = "Exit when the example decision is final on all validators.")
+    @Option(names = "--exit-after-demo", description = "Exit when the demonstration has ended.")
     private boolean exitAfterDemo;
 
     @Mixin
@@ -81,8 +82,8 @@ public final class DevnetCommand implements Callable<Integer> {
         Thread stopper = new Thread(devnet::close, "devnet-stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         try (devnet) {
-            devnet.start(validators);
-            Demonstration demonstration = new Demonstration(terminal, devnet.validators());
+            Genesis genesis = devnet.start(validators);
+            Demonstration demonstration = new Demonstration(terminal, genesis, devnet.validators());
             demonstration.run();
             if (!exitAfterDemo) {
                 terminal.print("Inspect it with: " + demonstration.showCommand());

@@ -1,0 +1,94 @@
+package io.quorate.cli.devnet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.RpcErrorException;
+import io.quorate.node.config.OperatorException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** A validator as the demonstration calls it. It retries for a while, because nothing is final until all have connected. */
+record DemoNode(ValidatorProcess process, Terminal terminal) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    String name() {
+        return process.name();
+    }
+
+    /** Calls the node until it has a result, and returns that. The call must change nothing. */
+    <T> T await(String what, SingleWrite.Call<Optional<T>> read) throws InterruptedException {
+        SingleWrite.Patience patience = patience(what);
+        while (true) {
+            try {
+                Optional<T> result = read.make();
+                if (result.isPresent()) {
+                    return result.get();
+                }
+                patience.pauseAfter("it did not happen in time");
+            } catch (RpcErrorException | IOException e) {
+                patience.pauseAfter(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    /** Waits until the node has the decision, and it passes a test. */
+    DecisionJson awaitDecision(String topic, Predicate<DecisionJson> test) throws InterruptedException {
+        return await("reading " + topic, () -> decision(topic).filter(test));
+    }
+
+    /** Makes the node sign a call once, and returns the decision when that shows the call's effect. */
+    DecisionJson change(String method, ObjectNode parameters, Predicate<DecisionJson> done)
+            throws InterruptedException {
+        String topic = parameters.get("decision").textValue();
+        new SingleWrite(
+                        () -> call(method, parameters),
+                        () -> decision(topic).filter(done).isPresent())
+                .run(patience(method));
+        return awaitDecision(topic, done);
+    }
+
+    /** Registers an instance, unless an earlier demonstration has. */
+    void register(ObjectNode parameters) throws InterruptedException {
+        ObjectNode instance = Json.object().set("instanceId", parameters.get("instanceId"));
+        new SingleWrite(
+                        () -> call("system.register", parameters),
+                        () -> state(instance).instance().isPresent())
+                .run(patience("system.register"));
+    }
+
+    JsonNode call(String method, ObjectNode parameters) throws RpcErrorException, IOException, InterruptedException {
+        return process.client().connection().call(method, parameters, Duration.ZERO);
+    }
+
+    /** Prints a step that began at this time of {@link System#nanoTime}. */
+    void printStep(String what, String outcome, long start) {
+        terminal.printf("  %-9s %-34s %s  (%d ms)", name(), what, outcome, (System.nanoTime() - start) / 1_000_000);
+    }
+
+    private Optional<DecisionJson> decision(String topic) throws RpcErrorException, IOException, InterruptedException {
+        return state(Json.object().put("decision", topic)).decision();
+    }
+
+    private State state(ObjectNode parameters) throws RpcErrorException, IOException, InterruptedException {
+        return process.client().tryCall("system.get_state", parameters, State.class);
+    }
+
+    private SingleWrite.Patience patience(String what) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        return problem -> {
+            if (!process.isAlive() || System.nanoTime() > end) {
+                throw OperatorException.failure("the demonstration failed at " + name() + ": "
+                        + process.exitMessage().orElse(what + ": " + problem));
+            }
+            TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
+        };
+    }
+}

@@ -53,6 +53,63 @@ function untilSays(page, selector, text) {
   return until(page, ([where, what]) => document.querySelector(where)?.textContent.includes(what), [selector, text]);
 }
 
+/** Checks that the page fits a phone and a desktop, and has enough contrast in dark and in light mode. */
+async function assertReadable(page) {
+  for (const [width, height] of [[390, 844], [1280, 900]]) {
+    await page.setViewportSize({ width, height });
+    await until(page, (most) => document.documentElement.scrollWidth <= most
+      && Array.from(document.querySelectorAll('main *')).every((one) => one.getBoundingClientRect().right <= most + 0.5), width);
+    for (const colorScheme of ['dark', 'light']) {
+      await page.emulateMedia({ colorScheme });
+      const { ground, worst } = await page.evaluate(readability);
+      assert.ok(colorScheme === 'dark' ? ground < 0.02 : ground > 0.8, `the ground is ${ground} when ${colorScheme}`);
+      // WCAG 2, 1.4.3.
+      assert.ok(worst.contrast >= 4.5, `${worst.text} has a contrast of ${worst.contrast} when ${colorScheme}`);
+    }
+  }
+}
+
+/** How bright the ground is, and the text that stands out least from what is behind it, by WCAG 2. */
+function readability() {
+  const channels = (colour) => colour.match(/[\d.]+/g).map(Number);
+  const luminance = ([red, green, blue]) => {
+    const [r, g, b] = [red, green, blue].map((each) => {
+      const share = each / 255;
+      return share <= 0.04045 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4;
+    });
+    return 0.2126 * r + 0.7152 * g + 0.0722 * b;
+  };
+  const behind = (element) => {
+    for (let one = element; one !== null; one = one.parentElement) {
+      const colour = channels(getComputedStyle(one).backgroundColor);
+      if (colour.length === 3 || colour[3] > 0) return luminance(colour);
+    }
+    return 1;
+  };
+  // Whatever the validators are at just now.
+  const phases = ['finalized', 'notarized', 'nullified'].map((phase) => {
+    const shown = document.createElement('span');
+    shown.dataset.phase = phase;
+    shown.textContent = phase;
+    document.querySelector('#validators').append(shown);
+    return shown;
+  });
+  const worst = { contrast: Infinity, text: '' };
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    const element = texts.currentNode.parentElement;
+    const text = texts.currentNode.textContent.trim();
+    if (text === '' || !element.checkVisibility()) continue;
+    const style = getComputedStyle(element);
+    const own = luminance(channels(element instanceof SVGElement ? style.fill : style.color));
+    const ground = behind(element);
+    const contrast = (Math.max(own, ground) + 0.05) / (Math.min(own, ground) + 0.05);
+    if (contrast < worst.contrast) Object.assign(worst, { contrast, text });
+  }
+  phases.forEach((shown) => shown.remove());
+  return { ground: luminance(channels(getComputedStyle(document.body).backgroundColor)), worst };
+}
+
 function run(test) {
   test().then(() => process.exit(0), (failure) => {
     console.error(failure);
@@ -60,4 +117,4 @@ function run(test) {
   });
 }
 
-module.exports = { ask, open, until, untilSays, run };
+module.exports = { ask, assertReadable, open, until, untilSays, run };

@@ -36,7 +36,15 @@ final class BrowserScript implements AutoCloseable {
 
     /** Installs the scripts and their npm packages in a directory. */
     static void install(Path directory) throws IOException, InterruptedException {
-        Programs.npm(SOURCES, directory, "package.json", "package-lock.json", "browser.js", "network.js", "token.js");
+        Programs.npm(
+                SOURCES,
+                directory,
+                "package.json",
+                "package-lock.json",
+                "browser.js",
+                "network.js",
+                "requests.js",
+                "token.js");
     }
 
     /** Runs unit tests of the dashboard's own files with Node.js, without a browser. */

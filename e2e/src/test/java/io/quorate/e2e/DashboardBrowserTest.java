@@ -8,10 +8,12 @@ import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.node.cluster.InProcessCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +77,43 @@ class DashboardBrowserTest {
         client.result(
                 "system.quorum.vote",
                 Map.of("instanceId", instance, "decision", decision, "value", value, "totalInstances", 3));
+    }
+
+    @Test
+    void anApproverVotesAndWithdrawsWithSshKeygenAndHostileTextsStayText(@TempDir Path directory) throws Exception {
+        Path keygen = Programs.require("ssh-keygen", "apt-get install openssh-client");
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("acme", "bank")
+                .production()
+                .start()) {
+            for (String approver : List.of("acme/ann", "acme/art", "bank/bea", "bank/ben")) {
+                String[] name = approver.split("/", -1);
+                Path key = directory.resolve(name[1]);
+                Programs.Ran made = Programs.run(
+                        directory,
+                        "",
+                        List.of(keygen.toString(), "-q", "-t", "ed25519", "-N", "", "-f", key.toString()));
+                assertThat(made.status()).as(made.toString()).isZero();
+                String line =
+                        Files.readString(directory.resolve(name[1] + ".pub")).strip();
+                operator(cluster, name[0]).result("system.register", Map.of("instanceId", approver, "sshKey", line));
+            }
+            try (BrowserScript script = BrowserScript.start(
+                    installed,
+                    "requests.js",
+                    cluster.node("acme").rpcUrl() + "/",
+                    cluster.tokenFile("acme").toString(),
+                    cluster.node("bank").rpcUrl() + "/",
+                    cluster.tokenFile("bank").toString(),
+                    directory.toString())) {
+                script.awaitSuccess();
+            }
+        }
+    }
+
+    private static Rpc operator(InProcessCluster cluster, String member) throws IOException {
+        return new Rpc(cluster.node(member))
+                .with(Optional.of(Files.readString(cluster.tokenFile(member)).strip()));
     }
 
     @Test

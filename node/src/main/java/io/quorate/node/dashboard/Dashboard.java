@@ -39,6 +39,9 @@ public final class Dashboard {
             Map.entry("/dashboard/charts.js", new File("charts.js", SCRIPT)),
             Map.entry("/dashboard/tables.js", new File("tables.js", SCRIPT)),
             Map.entry("/dashboard/governance.js", new File("governance.js", SCRIPT)),
+            Map.entry("/dashboard/requests.js", new File("requests.js", SCRIPT)),
+            Map.entry("/dashboard/request.js", new File("request.js", SCRIPT)),
+            Map.entry("/dashboard/signing.js", new File("signing.js", SCRIPT)),
             Map.entry("/dashboard/dom.js", new File("dom.js", SCRIPT)),
             Map.entry("/dashboard/format.js", new File("format.js", SCRIPT)),
             Map.entry("/dashboard/verdict.js", new File("verdict.js", SCRIPT)));

@@ -25,10 +25,29 @@ export function tick(time) {
 
 /** Elapsed time; coarse, so that it does not flicker. */
 export function ago(time) {
-  if (time < 1000) return 'just now';
-  if (time < 60_000) return `${Math.floor(time / 1000)} s ago`;
-  if (time < 3_600_000) return `${Math.floor(time / 60_000)} min ago`;
-  return time < 172_800_000 ? `${Math.floor(time / 3_600_000)} h ago` : `${Math.floor(time / 86_400_000)} days ago`;
+  return time < 1000 ? 'just now' : `${coarse(time)} ago`;
+}
+
+function coarse(time) {
+  if (time < 60_000) return `${Math.floor(time / 1000)} s`;
+  if (time < 3_600_000) return `${Math.floor(time / 60_000)} min`;
+  return time < 172_800_000 ? `${Math.floor(time / 3_600_000)} h` : `${Math.floor(time / 86_400_000)} days`;
+}
+
+/** A block time, to the minute. */
+export function time(blockMillis) {
+  const date = new Date(blockMillis);
+  return Number.isNaN(date.getTime()) ? 'never' : `${date.toISOString().slice(0, -8).replace('T', ' ')} UTC`;
+}
+
+/** The block time at which something ends, and how long that is from now. */
+export function deadline(end, now) {
+  return `${time(end)} (${end > now ? `in ${coarse(end - now)}` : 'passed'})`;
+}
+
+/** A constant such as NO_CONSENSUS, as words. */
+export function words(constant) {
+  return constant.toLowerCase().replaceAll('_', ' ');
 }
 
 export function bytes(count) {

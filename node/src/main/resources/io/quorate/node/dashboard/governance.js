@@ -1,16 +1,12 @@
 // The members, their proposals, and the upgrade that they have approved.
 
 import { byId, each, html, mark, quote, row, setText } from './dom.js';
-import { clip, count, whole } from './format.js';
+import { clip, count, time, whole } from './format.js';
 
 const MAX_ACTION_LENGTH = 160;
 const MAX_ACTIONS = 6;
 
 const names = (voters) => voters.map(({ member }) => member).join(', ') || 'nobody';
-const time = (millis) => {
-  const date = new Date(millis);
-  return Number.isNaN(date.getTime()) ? 'never' : `${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-};
 
 export function showMembers({ members }) {
   const active = members.filter((member) => member.status === 'active').length;

@@ -1,4 +1,4 @@
-// The dashboard of one node: a read-only view that polls it over a WebSocket.
+// The dashboard of one node: it polls the node over a WebSocket, and relays the signed statements of approvers.
 
 import { drawVotes, LatencyPlot, RatePlot } from './charts.js';
 import { Connection } from './connection.js';
@@ -6,6 +6,7 @@ import { byId, each, html, mark, setText } from './dom.js';
 import { ago, bytes, count, label, millis, percent, short, whole } from './format.js';
 import { showHaltHeight, showMembers, showProposals, showUpgrade } from './governance.js';
 import { History } from './history.js';
+import { Requests } from './requests.js';
 import { showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
 import { summarizeHealth } from './verdict.js';
 
@@ -202,6 +203,14 @@ every(500, async () => {
   showDecisions(details, { opened: summary.decisions, decided: summary.decided });
 });
 
+const requests = new Requests(connection, {
+  onError: showError,
+  onDenied() {
+    byId('token').hidden = false;
+  },
+});
+every(1000, () => requests.refresh());
+
 // ---- rendering
 
 /**
@@ -297,7 +306,7 @@ function drawPlots(minute) {
 // Redraw when the width changes.
 let width = 0;
 new ResizeObserver(([{ contentRect }]) => {
-  if (Math.round(contentRect.width) === width) return;
+  if (byId('main').hidden || Math.round(contentRect.width) === width) return;
   width = Math.round(contentRect.width);
   drawPlots(history.figures(60));
   if (state !== undefined) showRound();

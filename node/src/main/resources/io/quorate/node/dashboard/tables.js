@@ -1,7 +1,7 @@
 // The lists: validators, decisions, evidence, peers.
 
 import { byId, each, html, mark, pair, quote, row, setText } from './dom.js';
-import { ago, bytes, clip, count, label, millis, percent, whole } from './format.js';
+import { ago, bytes, clip, count, label, millis, percent, whole, words } from './format.js';
 
 const PHASE_AFTER_VOTE = { notarize: 'notarized', nullify: 'nullified', finalize: 'finalized' };
 const ORDER = ['notarize', 'nullify', 'finalize'];
@@ -123,10 +123,6 @@ function noVotes(decision) {
 
 function bar() {
   return html('li', {}, html('span', { class: 'value' }), html('progress'), html('span', { class: 'number' }));
-}
-
-function words(constant) {
-  return constant.toLowerCase().replaceAll('_', ' ');
 }
 
 export function showEvidence({ pending, penalties, penaltyCount }, now) {

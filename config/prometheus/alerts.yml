@@ -93,3 +93,11 @@ groups:
         annotations:
           summary: "the clock of {{ $labels.validator }} differs by {{ $value }} s from most validators' clocks"
           description: "Check NTP on that validator's machine."
+
+      - alert: RequestWaiting
+        expr: approval_requests_waiting > 0 and approval_longest_wait_seconds > 60
+        labels:
+          severity: info
+        annotations:
+          summary: "requests that wait for a vote of the member of {{ $labels.instance }}: {{ $value }}"
+          description: "Tell the approvers. They see the requests in that node's dashboard, or with quorate decision list --waiting."

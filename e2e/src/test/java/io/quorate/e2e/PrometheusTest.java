@@ -283,6 +283,35 @@ class PrometheusTest {
     }
 
     @Test
+    void aRequestRaisesAnAlertFromItsSecondMinuteUntilTheVote() throws Exception {
+        String promtool = Programs.require("promtool", INSTALL).toString();
+        Path ruleTest = Files.writeString(directory.resolve("requests.yml"), """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'approval_requests_waiting{instance="idle"}', values: 0x4}
+                      - {series: 'approval_longest_wait_seconds{instance="idle"}', values: 0x4}
+                      - {series: 'approval_requests_waiting{instance="asked"}', values: 0 1 2 0}
+                      - {series: 'approval_longest_wait_seconds{instance="asked"}', values: 0 30 90 0}
+                    alert_rule_test:
+                      - {alertname: RequestWaiting, eval_time: 1m}
+                      - alertname: RequestWaiting
+                        eval_time: 2m
+                        exp_alerts:
+                          - exp_labels: {severity: info, instance: asked}
+                            exp_annotations:
+                              summary: "requests that wait for a vote of the member of asked: 2"
+                              description: "Tell the approvers. They see the requests in that node's dashboard, or with quorate decision list --waiting."
+                      - {alertname: RequestWaiting, eval_time: 3m}
+                """);
+
+        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+
+    @Test
     void promtoolAcceptsTheMetrics() throws Exception {
         for (Member member : services.members()) {
             String metrics = new Rpc(member.metrics()).get("/metrics").body();

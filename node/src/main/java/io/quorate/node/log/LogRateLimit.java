@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the log lines about peers that anybody can cause, by making new keys (monitor.md, Logs). It allows a number
+ * Limits the log lines that others can cause, such as peers that make new keys (monitor.md, Logs). It allows a number
  * of lines per minute, counts the others, and once a minute returns a line with their number. Thread-safe.
  */
 final class LogRateLimit {
@@ -12,13 +12,20 @@ final class LogRateLimit {
     private static final long MINUTE_NANOS = 60_000_000_000L;
 
     private final String what;
+    private final String advice;
     private final LongSupplier nanoClock;
     private long minuteStart;
     private int events;
 
     /** @param what start of the line with the count, such as "peers were banned" */
     LogRateLimit(String what, LongSupplier nanoClock) {
+        this(what, "--log peers=debug logs each", nanoClock);
+    }
+
+    /** @param advice end of the line with the count, which says how to see the events that were not logged */
+    LogRateLimit(String what, String advice, LongSupplier nanoClock) {
         this.what = what;
+        this.advice = advice;
         this.nanoClock = nanoClock;
         this.minuteStart = nanoClock.getAsLong();
     }
@@ -41,6 +48,6 @@ final class LogRateLimit {
         events = 0;
         return over <= 0
                 ? Optional.empty()
-                : Optional.of(what + " " + over + " more times in the last minute; --log peers=debug logs each");
+                : Optional.of(what + " " + over + " more times in the last minute; " + advice);
     }
 }

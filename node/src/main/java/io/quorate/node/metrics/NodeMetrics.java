@@ -23,6 +23,7 @@ import io.quorate.network.limits.Resource;
 import io.quorate.network.limits.ResourceScope.Level;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.WaitingRequests;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerFault;
 import java.nio.file.Path;
@@ -155,6 +156,8 @@ public final class NodeMetrics implements AutoCloseable {
             .description("1 if a member with voting power is ready for the scheduled upgrade, else 0")
             .register(registry);
     private volatile double clockOffsetSeconds;
+    private volatile int waitingRequests;
+    private volatile double longestWaitSeconds;
 
     /**
      * Registers all metrics but the {@linkplain #show levels}.
@@ -230,6 +233,14 @@ public final class NodeMetrics implements AutoCloseable {
                 "Validators that voted in the last 10 s or three block intervals, or are connected and not silent",
                 participants::get);
         gauge("consensus.active.power", "Voting power of the active participants", activePower::get);
+        gauge(
+                "approval.requests.waiting",
+                "Open signed decisions that lack a vote of an instance of this node's member",
+                () -> waitingRequests);
+        gauge(
+                "approval.longest.wait.seconds",
+                "Age of the oldest request that waits for this node's member, by block time; 0 if none waits",
+                () -> longestWaitSeconds);
         Gauge.builder("clock.offset", () -> clockOffsetSeconds)
                 .description("How far this machine's clock is ahead of most validators'")
                 .baseUnit("seconds")
@@ -369,6 +380,12 @@ public final class NodeMetrics implements AutoCloseable {
     /** For how long each validator has not voted while others did, by name. */
     public void silence(Map<String, Duration> times) {
         replace(silence, rows(times));
+    }
+
+    /** The requests that wait for this node's member. */
+    public void waiting(WaitingRequests waiting) {
+        waitingRequests = waiting.requests().size();
+        longestWaitSeconds = seconds(waiting.longestWait());
     }
 
     /** The scheduled upgrade. Without one, its metrics have no series. */

@@ -15,6 +15,8 @@ import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.health.WaitingRequests;
+import io.quorate.node.log.RequestLog;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.ReplicaSnapshot;
@@ -82,6 +84,24 @@ public final class Node implements NodeService, AutoCloseable {
     public String scrape() {
         parts.monitoring.reports.flush();
         return parts.monitoring.instruments.metrics().scrape();
+    }
+
+    /**
+     * Reports the requests that wait for this node's member in the log and the metrics, until the node is closed. Call
+     * it once, from the thread that started the node.
+     *
+     * @param source reads them from a module that the runtime does not know; it is called on a thread of its own
+     */
+    public void reportWaiting(Supplier<WaitingRequests> source) {
+        RequestLog log = new RequestLog(System::nanoTime);
+        resources.add(TimerThread.named("requests")).every(PeriodicChecks.INTERVAL, () -> {
+            WaitingRequests waiting = source.get();
+            parts.monitoring.instruments.metrics().waiting(waiting);
+            // A node that catches up passes requests that were closed long ago.
+            if (!isOutdated(consensus().head())) {
+                log.report(waiting);
+            }
+        });
     }
 
     /** The node's peer id. */

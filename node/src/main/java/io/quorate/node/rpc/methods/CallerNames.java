@@ -54,8 +54,8 @@ public record CallerNames(NodeService node, PublicKey operator) {
         return Names.member(name).isEmpty();
     }
 
-    /** A revoked key still tells which member is meant. */
-    private Optional<String> member() {
+    /** The node's member, if it has one. A revoked key still tells which member is meant. */
+    public Optional<String> member() {
         return new TableReader(node.blocks().state())
                 .get(Members.KEYS, operator.address().toHex())
                 .map(MembersProto.Key::getMember);

@@ -161,6 +161,7 @@ class ArchitectureTest {
                 "audit bench genesis keys node profiles simulate status",
                 "devnet members signer store transactions",
                 "decisions validators",
+                "approvals",
                 ROOT);
     }
 

@@ -50,7 +50,8 @@ public record Approver(String name, List<Key> keys) {
             return validFrom.filter(time::isBefore).isEmpty() && !hasEndedAt(time);
         }
 
-        boolean hasEndedAt(Instant time) {
+        /** Whether no vote at this time or later counts. */
+        public boolean hasEndedAt(Instant time) {
             return validUntil.filter(end -> !time.isBefore(end)).isPresent();
         }
     }

@@ -30,6 +30,17 @@ public final class Durations {
         };
     }
 
+    /**
+     * Like {@link #parse}, and also accepts days of 24 hours, such as {@code 30d}. Genesis files and settings do not.
+     *
+     * @throws IllegalArgumentException if the text has another format
+     */
+    public static Duration parseWithDays(String text) {
+        return text.matches("[0-9]{1,9}d")
+                ? Duration.ofDays(Long.parseLong(text, 0, text.length() - 1, 10))
+                : parse(text);
+    }
+
     /** Formats a duration in the largest exact unit. Fractions of a millisecond are dropped. */
     public static String format(Duration duration) {
         long millis = duration.toMillis();

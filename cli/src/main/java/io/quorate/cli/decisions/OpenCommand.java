@@ -1,11 +1,7 @@
 package io.quorate.cli.decisions;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Changed;
-import io.quorate.api.text.Durations;
-import io.quorate.chain.module.Operation;
+import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
@@ -22,8 +18,6 @@ import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,7 +33,7 @@ import picocli.CommandLine.Parameters;
         header = "Open a decision with custom rules.",
         description = "%nWithout this command, the first vote opens a decision by plurality:"
                 + " the leading value wins once two instances have voted. Deadlines are in block time: a"
-                + " timestamp such as 2030-01-01T12:00:00Z, or a duration from now such as 10m.%n",
+                + " timestamp such as 2030-01-01T12:00:00Z, or a duration from now such as 10m or 30d.%n",
         sortOptions = false,
         footer = {
             "",
@@ -123,18 +117,14 @@ final class OpenCommand extends ClientCommand<Changed> {
         // Option errors are reported before any node is called.
 
         check();
-        var unused = ballot(BlockTime.EPOCH);
+        var unused = ballot(When.now(BlockTime.EPOCH));
         Optional<SigningClient> local = signing.client(client, terminal);
 
-        BallotRule ballot = ballot(client.typed("chain.head", QuorateClient::time));
-        if (local.isPresent()) {
-            CallerNamespace own = local.get().namespace();
-            String topic = own.completeTopic(decision);
-            Operation operation =
-                    OperatorException.check("", () -> new QuorumOperation.OpenDecision(topic, rules(own, ballot)));
-            return local.get().answer(topic, local.get().perform(operation));
-        }
-        return client.call("system.quorum.open", parameters(ballot), Changed.class);
+        BallotRule ballot = ballot(When.now(client.typed("chain.head", QuorateClient::time)));
+        CallerNamespace own = local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client);
+        QuorumOperation.OpenDecision opening = OperatorException.check(
+                "", () -> new QuorumOperation.OpenDecision(own.completeTopic(decision), rules(own, ballot)));
+        return DecisionOpening.send(opening, client, local);
     }
 
     private void check() {
@@ -174,12 +164,11 @@ final class OpenCommand extends ClientCommand<Changed> {
                 "",
                 () -> secret
                         ? new BallotRule.Secret(
-                                new BlockTime(time("--commits-until", commitsUntil.orElseThrow(), now)),
-                                new BlockTime(time("--reveals-until", revealsUntil.orElseThrow(), now)))
-                        : new BallotRule.Open(until.map(when -> new BlockTime(time("--until", when, now)))));
+                                When.parse("--commits-until", commitsUntil.orElseThrow(), now),
+                                When.parse("--reveals-until", revealsUntil.orElseThrow(), now))
+                        : new BallotRule.Open(until.map(when -> When.parse("--until", when, now))));
     }
 
-    /** The rules for a transaction that is signed here, and therefore needs the full names of the electors. */
     private DecisionRules rules(CallerNamespace own, BallotRule ballot) {
         if (!groups.isEmpty()) {
             List<List<String>> electors = groups.stream()
@@ -197,57 +186,6 @@ final class OpenCommand extends ClientCommand<Changed> {
                 QuorumKind.valueOf(quorum.orElse("majority").toUpperCase(Locale.ROOT)),
                 Weighting.valueOf(weighting.orElse(EQUAL).toUpperCase(Locale.ROOT)),
                 ballot);
-    }
-
-    /** The parameters of {@code system.quorum.open}, with which the node signs. */
-    private ObjectNode parameters(BallotRule ballot) {
-        ObjectNode rules = Json.object().put("decision", decision);
-        total.ifPresent(number -> rules.put("totalInstances", number));
-        if (!instances.isEmpty()) {
-            ArrayNode list = rules.putArray("instances");
-            instances.forEach(list::add);
-        }
-        if (!groups.isEmpty()) {
-            ArrayNode all = rules.put("quorum", "groups").putArray("groups");
-            for (String group : groups) {
-                ArrayNode list = all.addArray();
-                Stream.of(group.split(",", -1)).forEach(list::add);
-            }
-            minGroups.ifPresent(number -> rules.put("minGroups", number));
-            perGroup.ifPresent(number -> rules.put("perGroup", number));
-        }
-        quorum.ifPresent(word -> rules.put("quorum", word));
-        weighting.ifPresent(word -> rules.put("weighting", word));
-        if (ballot instanceof BallotRule.Secret phases) {
-            rules.put("ballot", "secret")
-                    .put("commitDeadlineMillis", phases.commits().millis())
-                    .put("revealDeadlineMillis", phases.reveals().millis());
-        } else {
-            ballot.end().ifPresent(deadline -> rules.put("deadlineMillis", deadline.millis()));
-        }
-        return rules;
-    }
-
-    /**
-     * Relative times count from the later of the local clock and the newest block, because an idle chain's block time
-     * does not advance.
-     */
-    private static long time(String option, String when, BlockTime chain) {
-        try {
-            return Math.max(System.currentTimeMillis(), chain.millis())
-                    + Durations.parse(when).toMillis();
-        } catch (IllegalArgumentException e) {
-            return instant(option, when);
-        }
-    }
-
-    private static long instant(String option, String when) {
-        try {
-            return Instant.parse(when).toEpochMilli();
-        } catch (DateTimeParseException e) {
-            throw OperatorException.usage(option + " " + when
-                    + ": expected a timestamp such as 2030-01-01T12:00:00Z, or a duration such as 10m");
-        }
     }
 
     @Override

@@ -1,24 +1,53 @@
 package io.quorate.cli.decisions;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Revoked;
+import io.quorate.chain.module.InstanceKey;
+import io.quorate.cli.options.SshKeyFiles;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.ssh.SshPublicKey;
+import io.quorate.node.config.OperatorException;
+import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate instance revoke}. */
 @Command(
         name = "revoke",
         header = "Revoke the key of one of your member's instances.",
-        description =
-                "%nThe node's operator key signs. The instance's earlier votes stand. To replace its key instead, or to let it"
-                        + " vote again later, use quorate instance register --new-key.%n",
-        footer = {"", "Example:", "  quorate instance revoke sensor-1"})
+        description = "%nThe node's operator key signs. The instance's earlier votes stand, unless you pass --stolen."
+                + " To replace its key instead, or to let it"
+                + " vote again later, use quorate instance register --new-key.%n",
+        footer = {
+            "",
+            "Examples:",
+            "  quorate instance revoke sensor-1",
+            "  quorate instance revoke ann --stolen",
+            "  quorate instance revoke ann --stolen --earlier-key old.pub"
+        })
 final class RevokeCommand extends ClientCommand<Revoked> {
     @Parameters(paramLabel = "INSTANCE", description = "MEMBER/NAME, or NAME for the node's member.")
     private String instance = "";
+
+    @Option(
+            names = "--stolen",
+            description =
+                    "Also withdraw all votes that the key has signed on requests, for good. The key may be revoked already.")
+    private boolean stolen;
+
+    @Option(
+            names = "--earlier-key",
+            paramLabel = "FILE.pub|ADDRESS",
+            description =
+                    "With --stolen: the stolen key is this one, which the instance had before. Its current key stays active.")
+    private Optional<String> earlierKey = Optional.empty();
 
     RevokeCommand(Terminal terminal) {
         super(terminal);
@@ -26,11 +55,28 @@ final class RevokeCommand extends ClientCommand<Revoked> {
 
     @Override
     protected Revoked execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        return client.call("system.revoke", Json.object().put("instanceId", instance), Revoked.class);
+        if (earlierKey.isPresent() && !stolen) {
+            throw OperatorException.usage("--earlier-key requires --stolen");
+        }
+        ObjectNode parameters = Json.object().put("instanceId", instance).put("stolen", stolen);
+        if (earlierKey.isPresent()) {
+            parameters.put("publicKey", address(earlierKey.get(), client).toHex());
+        }
+        return client.call("system.revoke", parameters, Revoked.class);
+    }
+
+    private PublicKey address(String key, RpcClient client) throws InterruptedException {
+        if (key.matches("([0-9a-fA-F]{2}){32,}")) {
+            return OperatorException.check(
+                    "--earlier-key: ", () -> PublicKey.fromHex(key).address());
+        }
+        SshPublicKey ssh = SshKeyFiles.read("--earlier-key", Path.of(key));
+        return InstanceKey.addressOf(CallerNamespace.ofNode(client).complete(instance), ssh);
     }
 
     @Override
     protected void show(Revoked answer, Terminal terminal) {
-        terminal.show("revoked " + answer.instanceId() + " in block " + answer.height());
+        terminal.show("revoked " + (earlierKey.isPresent() ? "that key of " : "") + answer.instanceId() + " in block "
+                + answer.height() + (stolen ? ", as stolen: the votes that the key has signed are withdrawn" : ""));
     }
 }

@@ -27,7 +27,12 @@ public final class PolicyOption {
 
     /** The policy, if the option was given. */
     public Optional<Policy> read() {
-        return file.map(path -> OperatorException.check("--policy " + path + ": ", () -> Policy.parse(bytes(path))));
+        return file.map(path -> read("--policy", path));
+    }
+
+    /** Reads the policy in the file that an option names. */
+    public static Policy read(String option, Path path) {
+        return OperatorException.check(option + " " + path + ": ", () -> Policy.parse(bytes(option, path)));
     }
 
     /** The same, with the block of {@code --trusted} if that was given. */
@@ -48,11 +53,11 @@ public final class PolicyOption {
         return OperatorException.check("--policy: ", () -> new PolicyVerifier(genesis, policy));
     }
 
-    private static byte[] bytes(Path path) {
+    private static byte[] bytes(String option, Path path) {
         try {
             return SmallFile.read(path, Policy.MAX_BYTES);
         } catch (IOException e) {
-            throw OperatorException.usage("--policy: cannot read " + path + ": " + FileErrors.reason(e));
+            throw OperatorException.usage(option + ": cannot read " + path + ": " + FileErrors.reason(e));
         }
     }
 }

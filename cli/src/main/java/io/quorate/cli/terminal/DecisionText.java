@@ -2,6 +2,7 @@ package io.quorate.cli.terminal;
 
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.DecisionJson.RulesJson;
+import io.quorate.api.rpc.RequestJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
@@ -11,12 +12,23 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Prints a decision as text: rules, votes, tally and result. */
 public final class DecisionText {
     private DecisionText() {}
 
     public static void print(DecisionJson decision, Terminal terminal) {
+        print(decision, subject -> "", terminal);
+    }
+
+    /** Prints a decision, with a remark below each subject of its request for which the function returns one. */
+    public static void print(
+            DecisionJson decision, Function<RequestJson.SubjectJson, String> remarks, Terminal terminal) {
+        if (decision.signed().isPresent()) {
+            new SignedDecisionText(decision, decision.signed().get(), terminal).print(remarks);
+            return;
+        }
         RulesJson rules = decision.opened().rules();
         line(terminal, "decision", Quoted.of(decision.opened().topic()));
         line(terminal, "status", status(decision));
@@ -87,11 +99,12 @@ public final class DecisionText {
         }
     }
 
-    private static void line(Terminal terminal, String name, String text) {
+    static void line(Terminal terminal, String name, String text) {
         terminal.show(String.format(Locale.ROOT, "%-10s %s", name, text));
     }
 
-    private static String status(DecisionJson decision) {
+    /** The status, with the result and the block that closed the decision. */
+    public static String status(DecisionJson decision) {
         String status = decision.opened().status().name();
         if (decision.ended().result().isPresent()) {
             status += ": " + Quoted.of(decision.ended().result().orElseThrow());
@@ -101,7 +114,7 @@ public final class DecisionText {
                 : status;
     }
 
-    private static String electorate(DecisionJson decision, RulesJson rules) {
+    static String electorate(DecisionJson decision, RulesJson rules) {
         int total = rules.totalInstances();
         if (rules.electorate().equals("open")) {
             return "the first " + total + " instances";
@@ -128,7 +141,7 @@ public final class DecisionText {
         return groups.isEmpty() ? "" : ": (" + String.join("), (", groups.values()) + ")";
     }
 
-    private static String quorum(RulesJson rules) {
+    static String quorum(RulesJson rules) {
         long required = rules.required();
         if (rules.groups().isPresent()) {
             return "groups: " + required + " of " + rules.groups().orElseThrow() + ", each with "
@@ -154,6 +167,11 @@ public final class DecisionText {
     private static String time(Optional<BlockTime> deadline) {
         return deadline.map(time -> Instant.ofEpochMilli(time.millis()).toString())
                 .orElse("unknown");
+    }
+
+    /** A time in UTC, without fractions of a second. */
+    public static String seconds(BlockTime time) {
+        return Instant.ofEpochSecond(time.millis() / 1000).toString();
     }
 
     private static String tally(DecisionJson decision) {

@@ -44,6 +44,11 @@ public record Terminal(
         return file.equals("-") ? SmallFile.read(in, "standard input", limit) : SmallFile.read(Path.of(file), limit);
     }
 
+    /** A view that prints to standard error, for what accompanies a result. */
+    public Terminal messages() {
+        return new Terminal(in, err, err, environment, false);
+    }
+
     public void print(String line) {
         out.println(line);
     }

@@ -1,0 +1,25 @@
+package io.quorate.cli.approvals;
+
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.LedgerQueries.SignedView;
+import io.quorate.modules.approvals.Request;
+import io.quorate.modules.decisions.SignedBallot;
+import java.util.Optional;
+
+/** A signed decision, as a verified receipt has it. */
+record ProvenRequest(DecisionView decision, SignedView signed) {
+    Request request() {
+        return signed.request();
+    }
+
+    Optional<SignedBallot> ballot(String voter) {
+        return signed.ballots().stream()
+                .filter(ballot -> ballot.voter().equals(voter))
+                .findFirst();
+    }
+
+    DecisionJson toJson() {
+        return DecisionJson.whole(decision);
+    }
+}

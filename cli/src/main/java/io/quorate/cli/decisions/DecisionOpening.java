@@ -1,0 +1,66 @@
+package io.quorate.cli.decisions;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.rpc.RequestJson;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.transactions.SigningClient;
+import io.quorate.modules.ballots.BallotRule;
+import io.quorate.modules.decisions.DecisionRules;
+import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.quorum.QuorumOperation;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Opens a decision, signed either with the caller's key or by the node. */
+public final class DecisionOpening {
+    private DecisionOpening() {}
+
+    /**
+     * Sends the operation, whose names must be complete, and returns the new decision.
+     *
+     * @param local the client with the caller's key; if it is empty, the node's operator key signs
+     */
+    public static Changed send(QuorumOperation.OpenDecision opening, RpcClient client, Optional<SigningClient> local)
+            throws InterruptedException {
+        if (local.isPresent()) {
+            return local.get().answer(opening.decision(), local.get().perform(opening));
+        }
+        return client.call("system.quorum.open", parameters(opening), Changed.class);
+    }
+
+    private static ObjectNode parameters(QuorumOperation.OpenDecision opening) {
+        DecisionRules rules = opening.rules();
+        ObjectNode parameters = Json.object()
+                .put("decision", opening.decision())
+                .put("quorum", rules.quorum().name().toLowerCase(Locale.ROOT))
+                .put("weighting", rules.weighting().name().toLowerCase(Locale.ROOT));
+        addElectorate(rules.electorate(), parameters);
+        if (rules.ballot() instanceof BallotRule.Secret phases) {
+            parameters
+                    .put("ballot", "secret")
+                    .put("commitDeadlineMillis", phases.commits().millis())
+                    .put("revealDeadlineMillis", phases.reveals().millis());
+        } else {
+            rules.ballot().end().ifPresent(deadline -> parameters.put("deadlineMillis", deadline.millis()));
+        }
+        opening.request().ifPresent(request -> parameters.set("request", Json.of(RequestJson.of(request))));
+        return parameters;
+    }
+
+    private static void addElectorate(Electorate electorate, ObjectNode parameters) {
+        if (electorate instanceof Electorate.Grouped grouped) {
+            ArrayNode groups = parameters
+                    .put("minGroups", grouped.required())
+                    .put("perGroup", grouped.perGroup())
+                    .putArray("groups");
+            grouped.groups().forEach(group -> group.forEach(groups.addArray()::add));
+        } else if (electorate instanceof Electorate.Open open) {
+            parameters.put("totalInstances", open.size());
+        } else {
+            electorate.instances().forEach(parameters.putArray("instances")::add);
+        }
+    }
+}

@@ -47,7 +47,7 @@ final class VoterOptions {
             names = "--ssh-key",
             paramLabel = "FILE",
             description =
-                    "Sign by ssh-keygen with this private key, or with the key in ssh-agent that this .pub file names.")
+                    "Sign by ssh-keygen with this private key, or with the key in ssh-agent that this public key names.")
     private Optional<Path> sshKey = Optional.empty();
 
     @Option(

@@ -54,9 +54,9 @@ class WaitingRequestsTest {
     }
 
     @Test
-    void readingStopsAtItsLimitAndSaysSo() throws Exception {
+    void aMemberThatOpensTooManyRequestsDoesNotHideThoseOfOthers() throws Exception {
         try (InProcessCluster cluster =
-                InProcessCluster.in(directory).validators("acme").start()) {
+                InProcessCluster.in(directory).validators("acme", "bank").start()) {
             ClusterNode acme = cluster.node("acme");
             register(acme, "ann", "art", "ava");
             new Rpc(acme)
@@ -66,15 +66,23 @@ class WaitingRequestsTest {
                                     .mapToObj(number -> opening("acme/" + number, "ann", "art", "ava"))
                                     .toList());
 
+            cluster.assertSameChain();
+            new Rpc(cluster.node("bank"))
+                    .result("system.quorum.open", opening("bank/v2", "acme/ann", "acme/art", "acme/ava"));
+            cluster.assertSameChain();
             WaitingRequests all = read(acme, 120);
             WaitingRequests some = read(acme, 30);
 
             assertThat(all.complete()).isTrue();
             assertThat(all.requests())
-                    .hasSize(40)
+                    .hasSize(41)
                     .allMatch(request -> request.instances().equals(List.of("acme/ann", "acme/art", "acme/ava")));
             assertThat(some.complete()).isFalse();
-            assertThat(some.requests()).hasSize(30);
+            assertThat(some.requests())
+                    .hasSize(11)
+                    .last()
+                    .extracting(WaitingRequests.Request::topic)
+                    .isEqualTo("bank/v2");
         }
     }
 

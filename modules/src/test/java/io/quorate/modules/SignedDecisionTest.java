@@ -150,7 +150,7 @@ class SignedDecisionTest {
 
             assertThat(poll.waiting("alice")).isEmpty();
             assertThat(poll.waiting("bob")).containsExactly("bob/b");
-            assertThat(poll.waiting("ben/d")).containsExactly("ben/d");
+            assertThat(poll.waiting("ben")).containsExactly("ben/d");
             assertThat(poll.waiting("be")).isEmpty();
 
             chain.nextAt(poll.at(1000));

@@ -145,9 +145,9 @@ final class SignedPoll {
                 .orElseThrow();
     }
 
-    /** The instances whose votes are waited for, of one instance or member. */
-    List<String> waiting(String voter) {
-        return SignedDecisions.waiting(new TableReader(chain.state()), voter, "", 1000).stream()
+    /** The instances whose votes are waited for, of one member. */
+    List<String> waiting(String member) {
+        return SignedDecisions.waiting(new TableReader(chain.state()), member, "", 1000).stream()
                 .map(SignedDecisions.Waiting::instance)
                 .toList();
     }

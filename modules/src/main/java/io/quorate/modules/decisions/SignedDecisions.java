@@ -3,6 +3,7 @@ package io.quorate.modules.decisions;
 import static io.quorate.modules.decisions.QuorumTables.REQUESTS;
 import static io.quorate.modules.decisions.QuorumTables.WAITING;
 
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Table;
 import io.quorate.modules.approvals.Request;
@@ -46,24 +47,39 @@ public final class SignedDecisions {
     }
 
     /**
-     * The votes that signed decisions wait for, by instance and then in the order of opening. A decision whose deadline has
-     * passed stays among them until a block closes it, so check its status.
+     * The votes of a member's instances that signed decisions wait for. They are ordered by the member that opened the
+     * decision, and then from the oldest on, so that a reader can skip an opener that floods it. A decision whose deadline
+     * has passed stays among them until a block closes it, so check its status.
      *
-     * @param voter an instance's full name, or a member's name for all its instances
-     * @param after the position of the last entry that the caller has; the empty string to begin
+     * @param after a {@link Waiting#position}, a result of {@link #before} or {@link #after}, or the empty string to begin
      */
-    public static List<Waiting> waiting(StateReader state, String voter, String after, int limit) {
-        String prefix = voter + "/";
-        return state.scan(WAITING, after.startsWith(prefix) ? after + "\0" : prefix, limit).stream()
+    public static List<Waiting> waiting(StateReader state, String member, String after, int limit) {
+        String prefix = member + "/";
+        return state.scan(WAITING, prefix + after + "\0", limit).stream()
                 .filter(entry -> entry.getKey().startsWith(prefix))
                 .map(entry -> new Waiting(
-                        entry.getKey().substring(0, entry.getKey().lastIndexOf('/')),
+                        Names.of(member, entry.getKey().substring(entry.getKey().lastIndexOf('/') + 1)),
                         Decisions.find(state, entry.getValue().getTopic()).orElseThrow(),
-                        entry.getKey()))
+                        entry.getKey().substring(prefix.length())))
                 .toList();
     }
 
+    /** The position before the decisions that a member has opened. */
+    public static String before(String opener) {
+        return opener + "/";
+    }
+
+    /** The position after the decisions that a member has opened. In ASCII, the digit 0 follows the slash. */
+    public static String after(String opener) {
+        return opener + "0";
+    }
+
     static String waitingKey(Decision decision, String instance) {
-        return instance + "/" + Table.sortable(decision.opening().number());
+        return String.join(
+                "/",
+                Names.member(instance).orElseThrow(),
+                decision.opening().member(),
+                Table.sortable(decision.opening().number()),
+                Names.local(instance));
     }
 }

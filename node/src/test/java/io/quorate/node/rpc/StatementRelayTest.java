@@ -137,6 +137,8 @@ class StatementRelayTest {
         assertThat(all("'waitingFor':'alice/ann'")).isEqualTo(topics);
         assertThat(all("'waitingFor':'alice'")).hasSize(241);
         assertThat(all("'waitingFor':'bob'")).isEmpty();
+        assertThat(all("'waitingFor':'alice','prefix':'alice/r'")).containsExactly("alice/release");
+        assertThat(all("'waitingFor':'alice','prefix':'acme/'")).isEmpty();
         assertThat(all("'prefix':'alice/r'")).containsExactly("alice/release");
         assertThat(all("'signed':true")).hasSize(121).startsWith("alice/119");
         assertThat(all("'status':'DECIDED'")).isEmpty();

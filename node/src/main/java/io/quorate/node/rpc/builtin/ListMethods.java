@@ -7,6 +7,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.LedgerQueries.DecisionSummary;
@@ -43,7 +44,7 @@ record ListMethods(StateReads reads) {
     private record Filter(
             @Doc(
                     "only open signed decisions that lack a vote of this instance (MEMBER/NAME), or of any instance of this"
-                            + " member (MEMBER); they are listed by instance, the oldest first")
+                            + " member (MEMBER); they are listed by their opener, the oldest first, once for each missing vote")
             @Values(min = 1, max = CommonFields.MAX_INSTANCE)
             Optional<String> waitingFor,
 
@@ -59,12 +60,19 @@ record ListMethods(StateReads reads) {
 
             @Doc("how many decisions to list, at most " + PAGE) @Values(min = 1, max = PAGE, fallback = "" + PAGE)
             int limit) {
-        boolean matches(Decision decision, BlockTime now) {
+        boolean matches(Candidate candidate, BlockTime now) {
+            Decision decision = candidate.decision();
             Decision.Status current = decision.status(now);
             return status.orElse(current) == current
                     && signed.orElse(decision.isSigned()) == decision.isSigned()
                     && decision.topic().startsWith(prefix.orElse(""))
-                    && (waitingFor.isEmpty() || !current.isClosed());
+                    && (waitingFor.isEmpty()
+                            || (!current.isClosed()
+                                    && isFor(candidate.waitingFor().orElseThrow())));
+        }
+
+        private boolean isFor(String instance) {
+            return waitingFor.equals(Optional.of(instance)) || waitingFor.equals(Names.member(instance));
         }
     }
 
@@ -88,7 +96,7 @@ record ListMethods(StateReads reads) {
                     examined++) {
                 Candidate next = candidates.next();
                 position = next.position();
-                if (filter.matches(next.decision(), asOf.timeMillis())) {
+                if (filter.matches(next, asOf.timeMillis())) {
                     page.add(listed(tables, next, asOf.timeMillis()));
                 }
             }
@@ -97,13 +105,20 @@ record ListMethods(StateReads reads) {
         });
     }
 
+    /** A prefix that names the opener leads straight to its decisions, however many the others have opened. */
     private static Iterator<Candidate> waiting(StateReader tables, String voter, Filter filter) {
+        String member = Names.member(voter).orElse(voter);
+        String first = filter.prefix()
+                .flatMap(Names::member)
+                .map(SignedDecisions::before)
+                .orElse("");
         return Stream.iterate(
-                        SignedDecisions.waiting(tables, voter, filter.after().orElse(""), PAGE),
+                        SignedDecisions.waiting(tables, member, filter.after().orElse(first), PAGE),
                         batch -> !batch.isEmpty(),
                         batch -> SignedDecisions.waiting(
-                                tables, voter, batch.get(batch.size() - 1).position(), PAGE))
+                                tables, member, batch.get(batch.size() - 1).position(), PAGE))
                 .flatMap(List::stream)
+                .takeWhile(each -> each.position().startsWith(first))
                 .map(each -> new Candidate(each.decision(), Optional.of(each.instance()), each.position()))
                 .iterator();
     }

@@ -11,6 +11,7 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +22,12 @@ import java.util.stream.Collectors;
  * Reads which requests wait for a node's member. It reads the store, so it is not for event loops.
  *
  * @param operator the node's operator key, which tells its member
- * @param maxVotes the number of missing votes after which it stops reading, since any member can open requests
+ * @param maxVotes the number of missing votes after which it skips the other requests of one opener. A member that
+ *     opens requests without end can thus neither hide those of others nor keep the node busy
  */
 public record WaitingRequestReader(NodeService node, PublicKey operator, int maxVotes) {
     /** The value of {@code maxVotes} in a running node. */
-    public static final int MAX_VOTES = 10_000;
+    public static final int MAX_VOTES = 1_000;
 
     private static final int PAGE = 100;
 
@@ -36,31 +38,39 @@ public record WaitingRequestReader(NodeService node, PublicKey operator, int max
         if (member.isEmpty()) {
             return new WaitingRequests(List.of(), true, now);
         }
-        List<SignedDecisions.Waiting> votes;
+        List<SignedDecisions.Waiting> votes = new ArrayList<>();
+        boolean complete;
         try (StateSnapshot state = node.blocks().snapshot()) {
-            votes = missingVotes(new TableReader(state), member.get());
+            complete = addMissingVotes(new TableReader(state), member.get(), votes);
         }
         Map<String, List<SignedDecisions.Waiting>> byTopic = votes.stream()
-                .limit(maxVotes)
                 .filter(vote -> !vote.decision().status(now).isClosed())
                 .collect(Collectors.groupingBy(
                         vote -> vote.decision().topic(), LinkedHashMap::new, Collectors.toList()));
         return new WaitingRequests(
-                byTopic.values().stream().map(WaitingRequestReader::request).toList(), votes.size() <= maxVotes, now);
+                byTopic.values().stream().map(WaitingRequestReader::request).toList(), complete, now);
     }
 
-    private List<SignedDecisions.Waiting> missingVotes(StateReader tables, String member) {
-        List<SignedDecisions.Waiting> votes = new ArrayList<>();
-        String position = "";
-        while (votes.size() <= maxVotes) {
-            List<SignedDecisions.Waiting> page = SignedDecisions.waiting(tables, member, position, PAGE);
-            votes.addAll(page);
-            if (page.size() < PAGE) {
-                break;
+    /** Returns whether it added all. */
+    private boolean addMissingVotes(StateReader tables, String member, List<SignedDecisions.Waiting> votes) {
+        Map<String, Integer> counts = new HashMap<>();
+        boolean complete = true;
+        List<SignedDecisions.Waiting> page = SignedDecisions.waiting(tables, member, "", PAGE);
+        while (!page.isEmpty()) {
+            String position = "";
+            for (SignedDecisions.Waiting vote : page) {
+                String opener = vote.decision().opening().member();
+                if (counts.merge(opener, 1, Integer::sum) > maxVotes) {
+                    complete = false;
+                    position = SignedDecisions.after(opener);
+                    break;
+                }
+                votes.add(vote);
+                position = vote.position();
             }
-            position = page.get(PAGE - 1).position();
+            page = SignedDecisions.waiting(tables, member, position, PAGE);
         }
-        return votes;
+        return complete;
     }
 
     private static WaitingRequests.Request request(List<SignedDecisions.Waiting> votes) {

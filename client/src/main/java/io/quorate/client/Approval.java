@@ -21,7 +21,7 @@ public sealed interface Approval {
      *
      * @param reason for people
      * @param pending whether a later receipt may still be approved
-     * @param decision empty if the receipt shows no decision on the topic
+     * @param decision empty if the receipt shows no well-formed decision on the topic
      */
     record NotMet(
             Outcome.Proven proof,
@@ -44,7 +44,7 @@ public sealed interface Approval {
     enum Demand {
         /** The receipt shows a decision on the topic. */
         TOPIC,
-        /** The decision is signed, and not pruned. */
+        /** The decision is signed, well-formed, and not pruned. */
         SIGNED,
         /** The caller's subjects are among those of the request, and there is one if the request has any. */
         SUBJECT,

@@ -60,8 +60,8 @@ public final class PolicyVerifier {
         try {
             found = ProvenDecision.of(proof);
         } catch (IllegalArgumentException e) {
-            return noDecision(
-                    proof, "the decision " + topic + " is malformed, or needs a newer version of quorate", false);
+            String reason = "the decision " + topic + " is malformed, or needs a newer version of quorate";
+            return new Approval.NotMet(proof, Demand.SIGNED, reason, false, Optional.empty(), List.of());
         }
         if (found.isEmpty()) {
             return noDecision(proof, "the decision " + topic + " has not been opened", true);

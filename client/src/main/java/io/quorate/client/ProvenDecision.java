@@ -3,7 +3,6 @@ package io.quorate.client;
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.modules.LedgerQueries;
 import io.quorate.modules.LedgerQueries.DecisionView;
-import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Receipt;
@@ -19,7 +18,7 @@ public final class ProvenDecision {
     /**
      * The decision at the time of the receipt's block; empty if the receipt proves something else, or that there is none.
      *
-     * @throws IllegalArgumentException if the decision has a format that this version does not know
+     * @throws IllegalArgumentException if the decision is malformed, or has a format that this version does not know
      */
     public static Optional<DecisionView> of(Outcome.Proven proven) {
         if (!(proven.claim() instanceof Receipt.Entry entry && entry.kind().equals(LedgerEntries.DECISION))) {
@@ -33,13 +32,8 @@ public final class ProvenDecision {
         LedgerQueries queries = new LedgerQueries(key -> Optional.ofNullable(state.get(key))
                 .orElseThrow(() -> new IllegalArgumentException("the receipt lacks a part of the decision")));
         try {
-            Optional<DecisionView> decision =
-                    queries.decision(entry.name(), proven.under().time());
-            // A malicious quorum can sign any state, also one that no execution leads to.
-            if (decision.flatMap(DecisionView::signed).isPresent()) {
-                VoteStatement.requireTopic(entry.name());
-            }
-            return decision;
+            SignedEntries.check(entry);
+            return queries.decision(entry.name(), proven.under().time());
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException("the weights of the decision overflow", e);
         }

@@ -8,7 +8,6 @@ import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.window.Periods;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.LedgerQueries;
-import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.port.StateKey;
@@ -77,7 +76,7 @@ public final class LedgerEntries implements EntryNames {
     public List<Reference> references(Reference entry, byte[] value) {
         try {
             return switch (entry.kind()) {
-                case DECISION -> partsOf(Decision.fromBytes(value));
+                case DECISION -> partsOf(QuorumTables.DECISIONS.decode(value));
                 case BALLOT -> partsOf(entry.name().split("/", 2)[0], QuorumTables.BALLOTS.decode(value));
                 default -> List.of();
             };
@@ -86,19 +85,19 @@ public final class LedgerEntries implements EntryNames {
         }
     }
 
-    private static List<Reference> partsOf(Decision decision) {
-        if (decision.pruned()) {
+    private static List<Reference> partsOf(QuorumProto.Decision decision) {
+        if (decision.getPruned()) {
             return List.of();
         }
-        String number = Long.toString(decision.opening().number());
+        String number = Long.toUnsignedString(decision.getNumber());
         List<Reference> parts = new ArrayList<>();
-        if (decision.isSigned()) {
+        if (decision.hasRequestHash()) {
             parts.add(new Reference(REQUEST, number));
         }
-        if (decision.rules().isListed()) {
+        if (decision.getRules().hasElectorateHash()) {
             parts.add(new Reference(ELECTORS, number));
         }
-        addBallot(parts, number, decision.lastVoter());
+        addBallot(parts, number, decision.getLastVoter());
         return parts;
     }
 

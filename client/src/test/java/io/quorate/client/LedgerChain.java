@@ -283,11 +283,15 @@ final class LedgerChain {
     }
 
     Signer signer(Validator validator) {
+        return signer(validator, votes).orElseThrow();
+    }
+
+    /** The validator's consensus key, if it is a development key. */
+    static Optional<Signer> signer(Validator validator, SignatureScheme votes) {
         return Stream.of(DevelopmentKeys.values())
                 .map(keys -> signer(keys, votes))
                 .filter(signer -> signer.publicKey().equals(validator.key()))
-                .findFirst()
-                .orElseThrow();
+                .findFirst();
     }
 
     // ---- receipts, created as in a node

@@ -23,6 +23,7 @@ class PackagePagesTest {
             "WebSocket",
             "WebSockets",
             "OpenRPC",
+            "OpenSSH",
             "RocksDB",
             "SslHandler",
             "IdleStateHandler",

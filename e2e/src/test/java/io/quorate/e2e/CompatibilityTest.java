@@ -69,7 +69,10 @@ class CompatibilityTest {
                     .contains("one");
             assertThat(Cli.succeed(directory, "kv get validator-1/before-kill" + monitor))
                     .contains("two");
-            Cli.succeed(directory, "vote --instance security --decision pending --value yes" + operator);
+            Cli.succeed(
+                    directory,
+                    "approve pending --instance security --key-file DIR/approver/keystore/security.json --passphrase-file DIR/passphrase --yes"
+                            + CHAIN + operator);
 
             String address = validator.out().replaceFirst("(?s).*?listening on (\\S+).*", "$1");
             int port = TestPorts.free();
@@ -93,7 +96,7 @@ class CompatibilityTest {
     private void assertApproved(String receipt, String topic) {
         assertThat(Cli.succeed(
                         directory,
-                        "verify DIR/" + receipt + " --policy DIR/policy.json --expect yes --decision validator-1/"
+                        "verify DIR/" + receipt + " --policy DIR/policy.json --file DIR/app.bin --decision validator-1/"
                                 + topic + CHAIN))
                 .startsWith("APPROVED");
     }

@@ -11,10 +11,14 @@ import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.client.About;
+import io.quorate.client.Approver;
 import io.quorate.client.OfflineVerifier;
+import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
@@ -33,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -230,12 +235,13 @@ class LyingNodeTest {
     @Test
     void selfApprovalFailsThePolicyEvenIfTheNodeLiesAboutTheVoters() throws Exception {
         String topic = name("topic");
-        Path policy = policy("alice/real-approver");
-        succeeds("decision", "open", topic, "--instances", INSTANCE);
+        Path policy = policy(
+                "alice/real-approver", VoterKey.of(DevelopmentKeys.BOB.owner().publicKey()));
+        succeeds("request", topic, "--policy", policy(INSTANCE, ownKey()).toString(), "--description", "by myself");
         assertThat(gate(topic, "--policy", policy.toString()).status())
                 .as("it does not wait for the end")
                 .isEqualTo(1);
-        succeeds("vote", "--instance", INSTANCE, "--decision", topic, "--value", "yes");
+        approve(topic);
         byzantine().change("system.get_state", result -> {
             in(result, "/decision/votes/0").put("instanceId", "alice/real-approver");
             return result;
@@ -247,8 +253,8 @@ class LyingNodeTest {
         assertThat(strict.status()).as(strict.toString()).isEqualTo(1);
         assertThat(strict.out())
                 .startsWith("NOT PASSED")
-                .contains("does not meet the policy", INSTANCE)
-                .doesNotContain("real-approver");
+                .containsPattern("vote +" + INSTANCE + " .* the policy does not name this voter")
+                .contains("no vote    alice/real-approver");
         assertThat(lenient.status()).as(lenient.toString()).isZero();
         assertThat(lenient.out()).contains("not checked", INSTANCE).doesNotContain("real-approver");
         assertThat(gate(topic).status()).as("neither option").isEqualTo(2);
@@ -257,21 +263,16 @@ class LyingNodeTest {
     @Test
     void aGatePassesOnlyWithAllVotesAndVerifyShowsThem() throws Exception {
         String topic = name("topic");
-        String policy = policy(INSTANCE).toString();
+        String policy = policy(INSTANCE, ownKey()).toString();
         String receipt = directory.resolve(topic + ".json").toString();
-        succeeds("decision", "open", topic, "--policy", policy);
+        succeeds("request", topic, "--policy", policy, "--description", "a release");
         assertThat(gate(topic, "--policy", policy).status()).as("still open").isEqualTo(3);
-        succeeds("vote", "--instance", INSTANCE, "--decision", topic, "--value", "yes");
-        String key = new Rpc(cluster.node("alice"))
-                .result("system.get_state", Map.of("instanceId", INSTANCE))
-                .at("/instance/publicKey")
-                .asText();
+        approve(topic);
 
         assertThat(gate(topic, "--policy", policy, "--receipt", receipt).status())
                 .isZero();
         assertThat(CommandResult.of("verify", receipt, "--chain", "dev").out())
-                .contains("1 listed: " + INSTANCE, "majority: weight 1 of 1", " by member \"alice\", key " + key)
-                .containsPattern("vote +" + INSTANCE + " +\"yes\".* key " + key);
+                .containsPattern("vote +" + INSTANCE + " +\"yes\".* key " + Pattern.quote(ownKey().fingerprint()));
         for (String expected : List.of("yes", "no")) {
             CommandResult verified = CommandResult.of(
                     "verify",
@@ -291,7 +292,7 @@ class LyingNodeTest {
         }
 
         byzantine().change("chain.receipt", result -> {
-            in(result, "/claim").withArray("parts").remove(1);
+            in(result, "/claim").withArray("parts").remove(2);
             return result;
         });
         CommandResult omitted = gate(topic, "--policy", policy);
@@ -299,11 +300,23 @@ class LyingNodeTest {
         assertThat(omitted.err()).contains("failed verification at check parts");
     }
 
-    private Path policy(String elector) throws IOException {
-        ObjectNode policy =
-                Json.object().put("chain", GENESIS.chain().hash().toHex()).put("quorum", "majority");
-        policy.putArray("electors").add(elector);
-        return Files.writeString(directory.resolve(name("policy") + ".json"), policy.toString());
+    private VoterKey ownKey() throws InterruptedException {
+        return VoterKey.parse(new Rpc(cluster.node("alice"))
+                .result("system.get_state", Map.of("instanceId", INSTANCE))
+                .at("/instance/voterKey")
+                .asText());
+    }
+
+    private void approve(String topic) {
+        CommandResult approved = runVerified("approve", topic, "--instance", INSTANCE, "--value", "yes", "--yes");
+        assertThat(approved.status()).as(approved.toString()).isZero();
+    }
+
+    private Path policy(String approver, VoterKey key) throws IOException {
+        Policy policy =
+                new Policy(GENESIS.chain(), List.of(List.of(new Approver(approver, key))), 1, 1, Optional.empty());
+        return Files.writeString(
+                directory.resolve(name("policy") + ".json"), policy.toJson().toString());
     }
 
     private CommandResult gate(String topic, String... more) {

@@ -24,7 +24,7 @@ final class Walkthrough {
             exec 2>&1
             quorate() {
               case "$*" in
-                'key '* | 'genesis '* | 'verify '* | *' --rpc '*) command quorate "$@" ;;
+                'key '* | 'genesis '* | 'verify '* | 'profile '* | *' --rpc '* | *' --profile '*) command quorate "$@" ;;
                 *) command quorate "$@" --rpc http://127.0.0.1:9944 ;;
               esac
             }

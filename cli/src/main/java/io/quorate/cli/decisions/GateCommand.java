@@ -125,7 +125,7 @@ public final class GateCommand implements Callable<Integer> {
 
     private int await() throws InterruptedException {
         Optional<Duration> limit = timeout.map(
-                text -> OperatorException.check("--timeout: \"" + text + "\" ", () -> Durations.parse(text)));
+                text -> OperatorException.check("--timeout: \"" + text + "\" ", () -> Durations.parseWithDays(text)));
         Optional<ReceiptTrust> given = trusted.receipts(chain);
         if (policyFile.isGiven() == anyRules) {
             throw OperatorException.usage(

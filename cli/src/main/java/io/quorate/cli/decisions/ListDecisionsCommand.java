@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "list",
         header = "List decisions, such as the requests that wait for your vote.",
-        description = "%nThe latest decisions come first; waiting ones are listed by instance, the oldest first."
+        description = "%nThe latest decisions come first; waiting ones are listed by their opener, the oldest first."
                 + " The list is the node's word.%n",
         sortOptions = false,
         footer = {
@@ -177,7 +177,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
 
     private void print(ListedDecision decision) {
         if (json) {
-            terminal.print(Json.of(decision).toString());
+            terminal.print(Json.printable(Json.of(decision)));
             return;
         }
         DecisionJson.Line line = decision.line();

@@ -43,8 +43,8 @@ public final class ExpectationOptions {
 
     /** Hashes the files once. The result gives the expectation at the time of each call. */
     public Supplier<Expectation> read(String topic, Optional<Duration> defaultMaxAge) {
-        Optional<Duration> age = maxAge.map(
-                        text -> OperatorException.check("--max-age: \"" + text + "\" ", () -> Durations.parse(text)))
+        Optional<Duration> age = maxAge.map(text ->
+                        OperatorException.check("--max-age: \"" + text + "\" ", () -> Durations.parseWithDays(text)))
                 .or(() -> defaultMaxAge);
         List<Subject> given = subjects.read();
         return () -> new Expectation(topic, value(), given, Instant.now(), age);

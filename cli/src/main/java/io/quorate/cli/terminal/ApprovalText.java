@@ -14,9 +14,6 @@ import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.approvals.Request;
 import io.quorate.modules.approvals.Subject;
 import io.quorate.modules.decisions.SignedBallot;
-import io.quorate.protocol.types.BlockTime;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -68,7 +65,11 @@ public record ApprovalText(Policy policy, Expectation expected, Terminal termina
         if (!request.link().isEmpty()) {
             line("link", request.link());
         }
-        line("valid", request.validUntil().map(end -> "until " + time(end)).orElse("without an end"));
+        line(
+                "valid",
+                request.validUntil()
+                        .map(end -> "until " + DecisionText.seconds(end))
+                        .orElse("without an end"));
     }
 
     private String comparison(Subject subject) {
@@ -96,7 +97,7 @@ public record ApprovalText(Policy policy, Expectation expected, Terminal termina
                     "%-" + names + "s  %-" + values + "s  %s  %s",
                     ballot.voter(),
                     Quoted.of(ballot.value()),
-                    time(ballot.time()),
+                    DecisionText.seconds(ballot.time()),
                     verdict(vote));
             line("vote", row + (ballot.comment().isEmpty() ? "" : "; comment " + Quoted.whole(ballot.comment())));
         }
@@ -136,7 +137,7 @@ public record ApprovalText(Policy policy, Expectation expected, Terminal termina
             case OPERATOR -> "withdrawn by the member's operator";
             case STOLEN_KEY -> "its key was revoked as stolen";
         };
-        return how + " at " + time(withdrawal.time())
+        return how + " at " + DecisionText.seconds(withdrawal.time())
                 + (withdrawal.comment().isEmpty() ? "" : ", because " + Quoted.whole(withdrawal.comment()));
     }
 
@@ -151,12 +152,6 @@ public record ApprovalText(Policy policy, Expectation expected, Terminal termina
     }
 
     private void line(String name, String text) {
-        terminal.show(String.format(Locale.ROOT, "%-10s %s", name, text));
-    }
-
-    private static String time(BlockTime time) {
-        return Instant.ofEpochMilli(time.millis())
-                .truncatedTo(ChronoUnit.SECONDS)
-                .toString();
+        DecisionText.line(terminal, name, text);
     }
 }

@@ -97,7 +97,8 @@ class ReleaseGateExampleTest {
         cluster.assertSameChain();
         at(
                 "org-a",
-                "export QUORATE_PROFILE=admin\necho 'a long passphrase' > passphrase\n" + readme.get(2)
+                "export QUORATE_PROFILE=admin\necho 'a long passphrase' > passphrase\nchmod 600 passphrase\n"
+                        + readme.get(2)
                         + """
                 git init -q ../repository
                 mkdir ../repository/.quorate

@@ -3,6 +3,7 @@ package io.quorate.cli.profiles;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
 import io.quorate.node.config.OperatorException;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -118,7 +119,10 @@ public final class ProfileCommand {
     private void print(ClientSettings settings) {
         new TreeMap<>(settings.values())
                 .forEach((setting, value) -> terminal.show(String.format(
-                        "  %-15s %s", setting.key(), setting == ClientSetting.RPC ? urls(settings) : value)));
+                        Locale.ROOT,
+                        "  %-15s %s",
+                        setting.key(),
+                        setting == ClientSetting.RPC ? urls(settings) : value)));
     }
 
     private static String urls(ClientSettings settings) {

@@ -1,15 +1,18 @@
 // Two of three reviewers approve a release, and the deployment checks that offline.
 // Usage: npm run example -- URL [GENESIS]
-import { createHash, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import {
   Client,
+  openRequest,
   parseGenesis,
   parsePolicy,
   PolicyUnmetError,
-  quorum,
+  relayStatement,
   requireApproval,
+  signStatement,
   signTransaction,
+  subjectOf,
   toHex,
   type Operation,
   type Signer,
@@ -35,7 +38,6 @@ const send = async (signer: Signer, ...operations: Operation[]) => {
   if (answer.status !== "succeeded") throw new Error(answer.status === "failed" ? answer.message : answer.status);
   return answer.height;
 };
-const digest = (artifact: string) => createHash("sha256").update(artifact).digest("hex");
 
 // Each reviewer is an instance with a key of its own. Names are never reused, so each run has its own.
 const run = randomUUID().slice(0, 8);
@@ -43,19 +45,21 @@ const reviewers = await Promise.all(["ann", "ben", "cleo"].map((name) => registe
 
 const policyText = JSON.stringify({
   chain: genesis.chainId,
-  electors: reviewers.map(({ instanceId }) => instanceId),
-  quorum: "majority",
-  keys: reviewers.map(({ instanceId, signer }) => ({ elector: instanceId, key: toHex(signer.publicKey) })),
+  groups: [reviewers.map(({ instanceId, signer }) => ({ name: instanceId, keys: [{ key: toHex(signer.publicKey) }] }))],
+  perGroup: 2,
 });
 const policy = parsePolicy(genesis, policyText);
 
-// The pipeline asks, and two reviewers vote for the artifact's hash.
+// The pipeline asks for the approval of an artifact.
 const pipeline = await register(client, `pipeline-${run}`, ["release-"]);
 const topic = `${pipeline.member}/release-${run}`;
-const value = digest("version 1.4.0");
-const fromHeight = await send(pipeline.signer, quorum.open({ decision: topic, ...policy.rules }));
+const artifact = subjectOf("app.tar.gz", "version 1.4.0");
+const request = { description: "Release 1.4.0", subjects: [artifact] };
+const fromHeight = await send(pipeline.signer, openRequest(policy, topic, request));
+
 for (const { instanceId, signer } of reviewers.slice(0, 2)) {
-  await send(signer, quorum.vote({ instanceId, decision: topic, value }));
+  const statement = { chainId: genesis.chainId, topic, request, voter: instanceId, value: "approve" };
+  await send(signer, relayStatement(statement, await signStatement(signer, statement)));
 }
 
 for await (const { event } of client.subscribe({ topic: "decisions", decision: topic }, { fromHeight })) {
@@ -65,11 +69,11 @@ for await (const { event } of client.subscribe({ topic: "decisions", decision: t
 
 const receipt = await client.receipt({ decision: topic }, { pin: policy.trusted });
 // From here on, no node is needed.
-const approval = requireApproval(policy, receipt, { topic, value });
+const approval = requireApproval(policy, receipt, { topic, subjects: [artifact], maxAgeMillis: 600_000n });
 console.log(`approved: ${approval.topic} by ${approval.approvers.join(" and ")}`);
 
 try {
-  requireApproval(policy, receipt, { topic, value: digest("version 1.4.0 with a back door") });
+  requireApproval(policy, receipt, { topic, subjects: [subjectOf("app.tar.gz", "version 1.4.0 with a back door")] });
 } catch (error) {
   if (!(error instanceof PolicyUnmetError)) throw error;
   console.log(`another artifact is not approved: check ${error.check}`);

@@ -3,7 +3,7 @@ export class QuorateError extends Error {
   override name = "QuorateError";
 }
 
-/** A genesis file, pin, seed or transaction is malformed. */
+/** A genesis file, pin, key, signature, statement or transaction is malformed. */
 export class FormatError extends QuorateError {
   override name = "FormatError";
 }
@@ -43,29 +43,15 @@ export class ReceiptRefusedError extends QuorateError {
   override name = "ReceiptRefusedError";
   constructor(
     readonly check: ReceiptCheck,
-    reason: string,
+    readonly reason: string,
   ) {
     super(`receipt refused at check ${check}: ${reason}`);
   }
 }
 
-/** The policy breaks a rule of receipts.md, Policies. */
+/** The policy breaks a rule of approvals.md, Policies. */
 export class InvalidPolicyError extends QuorateError {
   override name = "InvalidPolicyError";
-}
-
-/** The checks of receipts.md, Evaluation. */
-export type PolicyCheck = "topic" | "electors" | "rule" | "opener" | "closed" | "result" | "keys";
-
-/** The receipt is genuine, but no approval. After `topic` or `closed`, a later receipt may be one. */
-export class PolicyUnmetError extends QuorateError {
-  override name = "PolicyUnmetError";
-  constructor(
-    readonly check: PolicyCheck,
-    reason: string,
-  ) {
-    super(`not approved at check ${check}: ${reason}`);
-  }
 }
 
 export function wellFormed(condition: unknown, reason: string): asserts condition {

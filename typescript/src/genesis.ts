@@ -23,6 +23,8 @@ export interface Genesis {
   readonly name: string;
   /** In hex. */
   readonly chainId: string;
+  /** The id of the chain that was restarted as this one, in hex. */
+  readonly predecessor?: string;
   /** The signature schemes of votes. Transactions may also use Ed25519. */
   readonly schemes: readonly string[];
   /** The first validator set. */
@@ -102,6 +104,7 @@ export function parseGenesis(content: Content): Genesis {
     return {
       name: file.name,
       chainId: toHex(hash("quorate.genesis.v1", stringifyJson(canonical))),
+      predecessor: file.restart?.chain,
       schemes: file.scheme.split(","),
       validators: file.validators.map(({ consensusKey, stake }) => ({
         key: fromHex(consensusKey),

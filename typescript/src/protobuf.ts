@@ -3,16 +3,30 @@ import {
   fromBinary,
   ScalarType,
   toBinary,
+  type DescField,
   type DescMessage,
   type MessageInitShape,
   type MessageShape,
 } from "@bufbuild/protobuf";
-import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
+import { isReflectList, isReflectMessage, reflect } from "@bufbuild/protobuf/reflect";
+import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { equal } from "./bytes.js";
 import { wellFormed } from "./errors.js";
 
 /** receipts.md, The binary form. */
 const MAX_ITEMS = 400_000;
+
+/** All other scalars, and enums, are varints. */
+const WIRE_TYPES = new Map<ScalarType | undefined, WireType>([
+  [ScalarType.BYTES, WireType.LengthDelimited],
+  [ScalarType.STRING, WireType.LengthDelimited],
+  [ScalarType.DOUBLE, WireType.Bit64],
+  [ScalarType.FIXED64, WireType.Bit64],
+  [ScalarType.SFIXED64, WireType.Bit64],
+  [ScalarType.FLOAT, WireType.Bit32],
+  [ScalarType.FIXED32, WireType.Bit32],
+  [ScalarType.SFIXED32, WireType.Bit32],
+]);
 
 /** Canonical for messages without maps, because protobuf-es writes fields in the order of their numbers. */
 export function encode<D extends DescMessage>(schema: D, message: MessageInitShape<D>): Uint8Array {
@@ -36,8 +50,7 @@ function countItems(schema: DescMessage, bytes: Uint8Array): number {
     const field = schema.fields.find((candidate) => candidate.number === number);
     wellFormed(field, "a field is unknown");
     // protobuf-es ignores wire types, so a false one could hide items from this count.
-    const hasLength = field.message || field.scalar === ScalarType.BYTES || field.scalar === ScalarType.STRING;
-    wellFormed(wireType === (hasLength ? WireType.LengthDelimited : WireType.Varint), "a field has the wrong type");
+    wellFormed(wireType === wireTypesOf(field)[0], "a field has the wrong type");
     if (field.fieldKind === "list") items++;
     if (field.message) items += countItems(field.message, reader.bytes());
     else reader.skip(wireType);
@@ -45,10 +58,47 @@ function countItems(schema: DescMessage, bytes: Uint8Array): number {
   return items;
 }
 
+/** Decodes the value of an entry, which need not be canonical (receipts.md, Entries). */
 export function tryDecode<D extends DescMessage>(schema: D, bytes?: Uint8Array): MessageShape<D> | undefined {
   try {
-    return bytes && fromBinary(schema, bytes);
+    return bytes && fromBinary(schema, withoutMistypedFields(schema, bytes));
   } catch {
     return undefined;
   }
+}
+
+/** Protobuf takes a field with another wire type for an unknown one, but protobuf-es would read it as declared. */
+function withoutMistypedFields(schema: DescMessage, bytes: Uint8Array): Uint8Array {
+  const reader = new BinaryReader(bytes);
+  const writer = new BinaryWriter();
+  while (reader.pos < reader.len) {
+    const [number, wireType] = reader.tag();
+    const field = schema.fields.find((candidate) => candidate.number === number);
+    if (field && !wireTypesOf(field).includes(wireType)) {
+      reader.skip(wireType, number);
+    } else if (field?.message && field.fieldKind !== "map" && wireType === WireType.LengthDelimited) {
+      writer.tag(number, wireType).bytes(withoutMistypedFields(field.message, reader.bytes()));
+    } else {
+      writer.tag(number, wireType).raw(reader.skip(wireType, number));
+    }
+  }
+  return writer.finish();
+}
+
+function wireTypesOf(field: DescField): WireType[] {
+  if (field.fieldKind === "map") return [WireType.LengthDelimited];
+  const single = field.message ? WireType.LengthDelimited : (WIRE_TYPES.get(field.scalar) ?? WireType.Varint);
+  return field.fieldKind === "list" ? [single, WireType.LengthDelimited] : [single];
+}
+
+/** Whether, at any depth, each `uint64` is below 2^63, each `uint32` is below 2^31, and each enum has a known value. */
+export function isInRange<D extends DescMessage>(schema: D, message: MessageShape<D>): boolean {
+  const fields = reflect(schema, message);
+  const fits = (field: DescField, value: unknown): boolean => {
+    if (isReflectList(value)) return [...value].every((item) => fits(field, item));
+    if (isReflectMessage(value)) return isInRange(value.desc, value.message);
+    if (field.enum) return field.enum.values.some(({ number }) => number === value);
+    return typeof value === "bigint" ? value < 2n ** 63n : typeof value !== "number" || value < 2 ** 31;
+  };
+  return schema.fields.every((field) => !fields.isSet(field) || fits(field, fields.get(field)));
 }

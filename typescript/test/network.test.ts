@@ -105,22 +105,43 @@ test("an entry of a table is proven from a pin", async () => {
   assert.throws(() => verify({ ...pin, id: pin.parent }), quorate.ReceiptRefusedError);
 });
 
-test("a decision is streamed, proven, and approved only by its own policy", async () => {
-  const { instanceId, signer } = await newInstance();
-  const topic = unique();
-  const policyOf = (elector: string) =>
-    quorate.parsePolicy(genesis, JSON.stringify({ chain: genesis.chainId, groups: [[elector]], quorum: "groups" }));
-  const policy = policyOf(instanceId);
-  const expected = { topic, value: "yes" };
-  const opened = await send(signer, quorum.open({ decision: topic, ...policy.rules }));
-  const early = await fetchReceipt({ decision: topic });
-  assert.throws(() => quorate.requireApproval(policy, early, expected), { check: "closed" });
+function policyOf(...approvers: { instanceId: string; signer: Signer }[]) {
+  const groups = approvers.map(({ instanceId, signer }) => [
+    { name: instanceId, keys: [{ key: quorate.toHex(signer.publicKey) }] },
+  ]);
+  return quorate.parsePolicy(genesis, JSON.stringify({ chain: genesis.chainId, groups }));
+}
+
+const request = { description: "A release", subjects: [quorate.subjectOf("app.tar.gz", "version 1")] };
+
+/** Opens the request for one approver, and returns the statement that approves it. */
+async function open(approver: { instanceId: string; signer: Signer }) {
+  const [topic, policy] = [unique(), policyOf(approver)];
+  const { answer } = await send(sender, quorate.openRequest(policy, topic, request));
+  const statement = { chainId: genesis.chainId, topic, request, voter: approver.instanceId, value: "approve" };
+  const verify = async (other = policy) =>
+    quorate.requireApproval(other, await fetchReceipt({ decision: topic }), { topic, subjects: request.subjects });
+  return { topic, height: answer.height, statement, verify };
+}
+
+async function relay(signer: Signer, statement: quorate.Statement) {
+  const { answer } = await send(
+    sender,
+    quorate.relayStatement(statement, await quorate.signStatement(signer, statement)),
+  );
+  assert.equal(answer.status, "succeeded");
+}
+
+test("a decision is streamed, proven, and approved only under its approver's key", async () => {
+  const approver = await newInstance();
+  const { topic, height, statement, verify } = await open(approver);
+  await assert.rejects(verify(), { check: "result", pending: true });
 
   const filter = { topic: "decisions", decision: topic } as const;
   const seen: quorate.Notification[] = [];
-  for await (const notification of reader.subscribe(filter, { fromHeight: opened.answer.height, bufferSize: 1 })) {
+  for await (const notification of reader.subscribe(filter, { fromHeight: height, bufferSize: 1 })) {
     seen.push(notification);
-    if (seen.length === 1) await send(signer, quorum.vote({ instanceId, decision: topic, value: "yes" }));
+    if (seen.length === 1) await relay(approver.signer, statement);
     if (seen.length === 3) break;
   }
   const names = seen.map(({ event }) => event.name);
@@ -131,8 +152,39 @@ test("a decision is streamed, proven, and approved only by its own policy", asyn
   }
 
   const receipt = await fetchReceipt({ decision: topic });
-  assert.equal(quorate.verifyDecision(genesis, receipt, topic).decision?.unapprovedResult, "yes");
+  const { decision } = quorate.verifyDecision(genesis, receipt, topic);
+  assert.equal(decision?.unapprovedResult, "approve");
+  assert.deepEqual(quorate.requestHash(decision.request!), quorate.requestHash(request));
   assert.throws(() => quorate.verifyDecision(genesis, receipt, "other"), { check: "claim" });
-  assert.deepEqual(quorate.requireApproval(policy, receipt, expected).approvers, [instanceId]);
-  assert.throws(() => quorate.requireApproval(policyOf(unique()), receipt, expected), { check: "electors" });
+  assert.deepEqual((await verify()).approvers, [approver.instanceId]);
+  await assert.rejects(verify(policyOf({ ...approver, signer: sender })), { check: "signatures", pending: false });
+});
+
+for (const scheme of new Set(["ed25519", ...genesis.schemes] as SchemeName[])) {
+  test(`${scheme} signs a vote and its withdrawal`, async () => {
+    const approver = await newInstance(scheme);
+    const { statement, verify } = await open(approver);
+    await relay(approver.signer, { ...statement, comment: "rebuilt" });
+    assert.equal((await verify()).votes[0]?.comment, "rebuilt");
+    await relay(approver.signer, { ...statement, value: undefined });
+    await assert.rejects(verify(), { check: "signatures", pending: false });
+  });
+}
+
+test("a node registers an SSH key, and relays the text of its signature", async () => {
+  const approver = { instanceId: unique(), signer: newSigner("ed25519") };
+  const { instanceId, signer } = approver;
+  await writer.call("system.register", { instanceId, sshKey: policyOf(approver).groups[0]![0]!.keys[0]!.key.text });
+  const { topic, statement, verify } = await open(approver);
+  const signature = quorate.signatureText(await quorate.signStatement(signer, statement));
+  await writer.call("system.quorum.relay_vote", { instanceId, decision: topic, value: "approve", signature });
+  // An empty transaction waits until the reader has the vote.
+  await send(sender);
+  assert.deepEqual((await verify()).approvers, [instanceId]);
+});
+
+test("a request that was cancelled is not pending", async () => {
+  const { topic, verify } = await open(await newInstance());
+  await send(sender, quorum.cancel({ decision: topic }));
+  await assert.rejects(verify(), { check: "result", reason: "the request was cancelled", pending: false });
 });

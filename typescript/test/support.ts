@@ -10,6 +10,7 @@ import {
   ReceiptRefusedError,
   requireApproval,
   verifyAnyReceipt,
+  type Findings,
   type Genesis,
 } from "@quorate/client";
 
@@ -17,6 +18,8 @@ interface Verdict {
   verdict: string;
   check?: string;
   block?: string;
+  pending?: boolean;
+  votes?: string[];
 }
 
 /** A case of receipts.json or policies.json. */
@@ -29,7 +32,18 @@ export interface Case extends Verdict {
   policy?: string;
   topic?: string;
   value?: string;
+  subjects?: HexSubject[];
+  nowMillis?: number;
+  maxAgeMillis?: number;
 }
+
+export interface HexSubject {
+  name: string;
+  sha256: string;
+}
+
+export const subjectsOf = (given: HexSubject[]) => given.map(({ name, sha256 }) => ({ name, sha256: fromHex(sha256) }));
+export const optionalBigInt = (given?: number) => (given === undefined ? undefined : BigInt(given));
 
 /** npm runs scripts in the package's directory. */
 export const VECTORS = "../docs/spec/vectors";
@@ -52,25 +66,35 @@ export function receiptOf(given: Case) {
   return given.receiptText ?? fromHex(given.receiptHex!);
 }
 
-export function summary({ verdict, check, block }: Verdict): string {
-  return [verdict, check, block].filter(Boolean).join(" ");
+export function summary({ verdict, check, block, pending, votes }: Verdict): string {
+  return [verdict, check, block, pending && "pending", votes?.join()].filter(Boolean).join(" ");
+}
+
+function verdictsOf({ votes }: Findings): string[] {
+  return votes.map(({ verdict }) => verdict);
 }
 
 export function judge(given: Case): Verdict {
   const genesis = genesisNamed(given.genesis);
   try {
     if (given.policy !== undefined) {
-      requireApproval(parsePolicy(genesis, given.policy), receiptOf(given), {
+      const policy = parsePolicy(genesis, given.policy);
+      const approval = requireApproval(policy, receiptOf(given), {
         topic: given.topic!,
         value: given.value!,
+        subjects: subjectsOf(given.subjects!),
+        nowMillis: BigInt(given.nowMillis!),
+        maxAgeMillis: optionalBigInt(given.maxAgeMillis),
       });
-      return { verdict: "approved" };
+      return { verdict: "approved", votes: verdictsOf(approval) };
     }
     const { block } = verifyAnyReceipt(genesis, receiptOf(given), given.pin ? parsePin(given.pin) : undefined);
     return { verdict: "proven", block: `${block.height}:${block.id}` };
   } catch (error) {
     if (error instanceof ReceiptRefusedError) return { verdict: "refused", check: error.check };
-    if (error instanceof PolicyUnmetError) return { verdict: "unmet", check: error.check };
+    if (error instanceof PolicyUnmetError) {
+      return { verdict: "unmet", check: error.check, pending: error.pending, votes: verdictsOf(error.findings) };
+    }
     if (error instanceof InvalidPolicyError) return { verdict: "invalid-policy" };
     throw error;
   }

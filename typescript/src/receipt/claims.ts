@@ -10,6 +10,7 @@ import { listRoot, stateRoot } from "./merkle.js";
 
 const TABLES = new Map([
   ["decision", "quorum/decisions"],
+  ["request", "quorum/requests"],
   ["electors", "quorum/electorates"],
   ["ballot", "quorum/ballots"],
   ["key", "kv/values"],
@@ -43,7 +44,7 @@ function proveWithParts(entry: EntryClaim, header: Header): void {
     prove(part, header);
     queue.push(...references(part));
   }
-  check("parts", queue.length === 0, "electors or ballots are left out");
+  check("parts", queue.length === 0, "a part of the decision is left out");
 }
 
 function prove(entry: EntryClaim, header: Header): void {
@@ -61,11 +62,13 @@ function references({ kind, name, value }: EntryClaim): { kind: string; name: st
   const found = [];
   const decision = kind === "decision" && tryDecode(DecisionSchema, value);
   if (decision && !decision.pruned) {
+    if (decision.requestHash) found.push({ kind: "request", name: `${decision.number}` });
     if (decision.rules?.electorateHash) found.push({ kind: "electors", name: `${decision.number}` });
     if (decision.lastVoter) found.push({ kind: "ballot", name: `${decision.number}/${decision.lastVoter}` });
   }
-  const previousVoter = kind === "ballot" && tryDecode(BallotSchema, value)?.previousVoter;
-  if (previousVoter) found.push({ kind: "ballot", name: `${name.split("/")[0]}/${previousVoter}` });
+  const ballot = kind === "ballot" ? tryDecode(BallotSchema, value) : undefined;
+  if (ballot?.signed) found.push({ kind: "members/keys", name: toHex(ballot.key) });
+  if (ballot?.previousVoter) found.push({ kind: "ballot", name: `${name.split("/")[0]}/${ballot.previousVoter}` });
   return found;
 }
 

@@ -8,7 +8,13 @@ import {
   createSigner,
   FormatError,
   fromHex,
+  parseSignature,
+  parseSshKey,
+  requestHash,
+  signatureText,
+  signStatement,
   signTransaction,
+  statementText,
   toHex,
   UnsupportedSchemeError,
   type Genesis,
@@ -16,12 +22,24 @@ import {
 } from "@quorate/client";
 import { OperationSchema } from "@quorate/client/proto/chain";
 import { TransactionBodySchema, TransactionSchema } from "@quorate/client/proto/transaction";
+import { readSignature } from "#internal/approvals/signature";
 import { hash, join } from "#internal/bytes";
 import { decodeHeader, validatorsHash, VoteKind, voteMessage } from "#internal/consensus";
 import { isValidSignature, schemeNamed } from "#internal/keys";
 import { decodeCanonical } from "#internal/protobuf";
 import { listRoot, stateRoot } from "#internal/receipt/merkle";
-import { genesisNamed, judge, summary, vectors, VECTORS, type Case } from "../support.js";
+import { armor, decodeSshSignature, signAsSsh, sshFingerprint, sshKeyLine, unarmor } from "#internal/ssh";
+import {
+  genesisNamed,
+  judge,
+  optionalBigInt,
+  subjectsOf,
+  summary,
+  vectors,
+  VECTORS,
+  type Case,
+  type HexSubject,
+} from "../support.js";
 
 type Texts<Name extends string> = Record<Name, string>;
 
@@ -49,6 +67,51 @@ each<Texts<"key" | "message" | "signature"> & { scheme: SchemeName; valid: boole
     }
   },
 );
+
+each<Texts<"signature" | "namespace" | "message" | "verdict" | "key"> & { seed?: string }>(
+  "ssh-signatures.json",
+  async ({ signature, namespace, message, verdict, key, seed }) => {
+    const read = () => decodeSshSignature(unarmor("SSH SIGNATURE", signature));
+    if (verdict === "malformed") return assert.throws(read, FormatError);
+    assert.equal(read().verifies(namespace, fromHex(message)) ? "valid" : "invalid", verdict);
+    if (verdict === "valid") assert.equal(sshKeyLine(read().key), key);
+    if (seed) {
+      const own = await signAsSsh(createSigner("ed25519", fromHex(seed)), namespace, fromHex(message));
+      assert.equal(armor("SSH SIGNATURE", own), signature);
+    }
+  },
+);
+
+// Only a node checks the point of a key by itself, and computes its address.
+each<Texts<"line" | "verdict" | "key" | "fingerprint">>("ssh-keys.json", ({ line, verdict, key, fingerprint }) => {
+  if (verdict === "malformed") return assert.throws(() => parseSshKey(line), FormatError);
+  assert.equal(toHex(parseSshKey(line).bytes), key);
+  assert.equal(sshFingerprint(parseSshKey(line)), fingerprint);
+});
+
+interface StatementCase extends Texts<
+  "genesis" | "topic" | "voter" | "comment" | "requestHash" | "statement" | "seed" | "signature"
+> {
+  request: Texts<"description" | "link"> & { subjects: HexSubject[]; validUntilMillis?: number };
+  value?: string;
+  valid: boolean;
+  scheme: SchemeName;
+}
+
+each<StatementCase>("statements.json", async (given) => {
+  const { subjects, validUntilMillis } = given.request;
+  const request = { ...given.request, subjects: subjectsOf(subjects), validUntil: optionalBigInt(validUntilMillis) };
+  const statement = { ...given, chainId: genesisNamed(given.genesis).chainId, request };
+  if (!given.valid) return assert.throws(() => statementText(statement), FormatError);
+  assert.equal(toHex(requestHash(request)), given.requestHash);
+  assert.equal(statementText(statement), given.statement);
+  const own = signatureText(await signStatement(createSigner(given.scheme, fromHex(given.seed)), statement));
+  for (const text of [given.signature, own]) {
+    assert.ok(readSignature(parseSignature(text)).verifies(given.statement, [schemeNamed(given.scheme)]));
+  }
+  // Our ML-DSA signatures are hedged, so their bytes differ.
+  if (given.scheme === "ed25519") assert.equal(own, given.signature);
+});
 
 /** A client never receives transactions, so the test assembles a node's checks from the package's parts. */
 async function failingCheck(genesis: Genesis, bytes: Uint8Array): Promise<string | undefined> {

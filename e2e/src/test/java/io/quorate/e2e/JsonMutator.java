@@ -36,13 +36,16 @@ final class JsonMutator {
             "kv/values",
             "quorum/decisions",
             "a/b/c",
-            "supermajority",
-            "groups",
-            "effective",
+            "request",
+            "members/keys",
+            "reject",
+            "alice/ann",
+            "2025-01-01T00:00:09Z",
+            "\u202e",
             "x".repeat(66),
             "\u00e9".repeat(257));
-    private static final List<String> NAMES =
-            List.of("extra", "__proto__", "parts", "value", "other", "results", "code", "keys");
+    private static final List<String> NAMES = List.of(
+            "extra", "__proto__", "parts", "value", "other", "results", "code", "keys", "validFrom", "validUntil");
     private static final List<String> LITERALS = List.of("null", "[]", "{}", "\"\"", "0", "true");
 
     private final Random random;

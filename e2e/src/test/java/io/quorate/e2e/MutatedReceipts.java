@@ -5,15 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.quorate.api.json.Json;
+import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.InstanceKey;
+import io.quorate.chain.module.Table;
 import io.quorate.cli.vectors.Vectors;
+import io.quorate.client.ForgedState;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
+import io.quorate.protocol.receipt.EntryNames.Reference;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.io.Writer;
@@ -80,12 +88,16 @@ final class MutatedReceipts {
 
     private ObjectNode next(int number) {
         ObjectNode original =
-                pick(random.nextInt(4) == 0 ? policies : receipts, random.nextInt(POST_QUANTUM_ONE_IN) == 0);
-        ObjectNode vector = original.deepCopy().remove(List.of("verdict", "check", "block"));
+                pick(random.nextInt(5) < 2 ? policies : receipts, random.nextInt(POST_QUANTUM_ONE_IN) == 0);
+        ObjectNode vector = original.deepCopy().remove(Vectors.VERDICT);
         ObjectNode unchanged = vector.deepCopy();
         String mutation;
         do {
-            mutation = vector.has("policy") && random.nextBoolean() ? mutatePolicy(vector) : mutateReceipt(vector);
+            mutation = switch (vector.has("policy") ? random.nextInt(5) : 0) {
+                case 0 -> mutateReceipt(vector);
+                case 1, 2 -> mutatePolicy(vector);
+                default -> mutateState(vector);
+            };
         } while (vector.equals(unchanged));
         vector.put("name", number + ": " + original.path("name").asText() + ": " + mutation);
         vector.setAll(vectors.judge(vector));
@@ -155,6 +167,48 @@ final class MutatedReceipts {
         return mutation;
     }
 
+    /** Changes an entry of a decision, or the time of its block, and lets all validators sign the result. */
+    private String mutateState(ObjectNode vector) {
+        Receipt receipt = StoredForms.receipt(Vectors.receipt(vector));
+        Receipt.Entry claim = (Receipt.Entry) receipt.claim();
+        if (claim.parts().isEmpty()) {
+            return mutateReceipt(vector);
+        }
+        ForgedState state =
+                new ForgedState(vectors.genesis(vector.path("genesis").asText()), receipt);
+        Reference entry = state.entries()
+                .get(random.nextInt(3) == 0 ? 0 : random.nextInt(state.entries().size()));
+        StringBuilder mutation = new StringBuilder("forged " + entry.kind() + " ");
+        if (random.nextInt(20) == 0) {
+            state.at(new BlockTime(json.number(receipt.proven().time().millis()).longValue() & Long.MAX_VALUE));
+            mutation.append("at another time");
+        } else {
+            state.bytes(entry, value -> mutateValue(entry.kind(), value, mutation));
+        }
+        if (entry.kind().equals(LedgerEntries.REQUEST)) {
+            state.rehashRequest();
+        }
+        setBytes(vector, StoredForms.encode(state.receipt()));
+        return mutation.toString();
+    }
+
+    private byte[] mutateValue(String kind, byte[] value, StringBuilder mutation) {
+        if (random.nextInt(4) == 0) {
+            mutation.append("bytes");
+            return wire.damage(value);
+        }
+        Table<?> table = switch (kind) {
+            case LedgerEntries.DECISION -> QuorumTables.DECISIONS;
+            case LedgerEntries.REQUEST -> QuorumTables.REQUESTS;
+            case LedgerEntries.ELECTORS -> QuorumTables.ELECTORATES;
+            case LedgerEntries.BALLOT -> QuorumTables.BALLOTS;
+            default -> InstanceKey.TABLE;
+        };
+        Message.Builder message = table.decode(value).toBuilder();
+        mutation.append(wire.edit(message));
+        return message.build().toByteArray();
+    }
+
     private String mutatePin(ObjectNode vector, Receipt receipt) {
         Pin own = Pin.of(
                 random.nextBoolean() ? receipt.proven() : receipt.steps().get(0).header());
@@ -181,6 +235,12 @@ final class MutatedReceipts {
                 String member = random.nextBoolean() ? "topic" : "value";
                 vector.put(member, json.text(vector.path(member).asText()));
                 return member;
+            }
+            case 5 -> {
+                long age = random.nextInt(3) * 30_000L;
+                vector.put("maxAgeMillis", age)
+                        .put("nowMillis", vector.path("nowMillis").asLong() + age + random.nextInt(3) - 1);
+                return "the clock";
             }
             case 2 -> {
                 vector.put("policy", json.respell(policy.toString()));

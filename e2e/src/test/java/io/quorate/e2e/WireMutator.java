@@ -1,6 +1,7 @@
 package io.quorate.e2e;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
@@ -58,9 +59,11 @@ final class WireMutator {
             List<Object> items = new ArrayList<>((List<?>) message.getField(field));
             if (items.isEmpty()) {
                 items.add(
-                        field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                                ? message.newBuilderForField(field).build()
-                                : ByteString.copyFrom(new byte[32]));
+                        switch (field.getJavaType()) {
+                            case MESSAGE -> message.newBuilderForField(field).build();
+                            case STRING -> "";
+                            default -> ByteString.copyFrom(new byte[32]);
+                        });
             } else {
                 int at = random.nextInt(items.size());
                 switch (random.nextInt(10)) {
@@ -96,6 +99,12 @@ final class WireMutator {
         }
         if (value instanceof Integer number) {
             return values.number(number).intValue();
+        }
+        if (value instanceof Boolean flag) {
+            return !flag;
+        }
+        if (value instanceof EnumValueDescriptor constant) {
+            return constant.getType().findValueByNumberCreatingIfUnknown(random.nextInt(9) - 1);
         }
         return values.text((String) value);
     }

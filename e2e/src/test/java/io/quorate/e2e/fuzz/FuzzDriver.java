@@ -18,6 +18,7 @@ public final class FuzzDriver {
     static final Map<String, Factory> TARGETS = new TreeMap<>(Map.ofEntries(
             Map.<String, Factory>entry("frames", scratch -> new FramesTarget()),
             Map.entry("answers", AnswersTarget::new),
+            Map.entry("approvals", scratch -> new ApprovalsTarget()),
             Map.entry("execution", scratch -> new ExecutionTarget()),
             Map.entry("genesis", scratch -> new GenesisTarget()),
             Map.entry("key-files", KeyFilesTarget::new),

@@ -15,6 +15,8 @@ import { wellFormed } from "./errors.js";
 
 /** receipts.md, The binary form. */
 const MAX_ITEMS = 400_000;
+/** receipts.md, Entries. */
+const MAX_DEPTH = 100;
 
 /** All other scalars, and enums, are varints. */
 const WIRE_TYPES = new Map<ScalarType | undefined, WireType>([
@@ -61,28 +63,49 @@ function countItems(schema: DescMessage, bytes: Uint8Array): number {
 /** Decodes the value of an entry, which need not be canonical (receipts.md, Entries). */
 export function tryDecode<D extends DescMessage>(schema: D, bytes?: Uint8Array): MessageShape<D> | undefined {
   try {
-    return bytes && fromBinary(schema, withoutMistypedFields(schema, bytes));
+    return bytes && fromBinary(schema, knownFields(schema, bytes));
   } catch {
     return undefined;
   }
 }
 
 /** Protobuf takes a field with another wire type for an unknown one, but protobuf-es would read it as declared. */
-function withoutMistypedFields(schema: DescMessage, bytes: Uint8Array): Uint8Array {
+function knownFields(schema: DescMessage, bytes: Uint8Array, depth = 0): Uint8Array {
   const reader = new BinaryReader(bytes);
   const writer = new BinaryWriter();
   while (reader.pos < reader.len) {
-    const [number, wireType] = reader.tag();
+    const [number, wireType] = readTag(reader);
     const field = schema.fields.find((candidate) => candidate.number === number);
-    if (field && !wireTypesOf(field).includes(wireType)) {
-      reader.skip(wireType, number);
-    } else if (field?.message && field.fieldKind !== "map" && wireType === WireType.LengthDelimited) {
-      writer.tag(number, wireType).bytes(withoutMistypedFields(field.message, reader.bytes()));
+    if (!field || !wireTypesOf(field).includes(wireType)) {
+      skipField(reader, number, wireType, depth);
+    } else if (field.message && field.fieldKind !== "map") {
+      writer.tag(number, wireType).bytes(knownFields(field.message, reader.bytes(), depth + 1));
     } else {
-      writer.tag(number, wireType).raw(reader.skip(wireType, number));
+      writer.tag(number, wireType).raw(reader.skip(wireType));
     }
   }
   return writer.finish();
+}
+
+/** `BinaryReader.tag` would refuse a tag of more than 32 bits, where the specification ignores the rest. */
+function readTag(reader: BinaryReader): [number, WireType] {
+  const tag = reader.uint32();
+  wellFormed(tag >= 8, "a field has the number 0");
+  return [tag >>> 3, tag & 7];
+}
+
+/** `BinaryReader.skip` would accept a varint of any length. */
+function skipField(reader: BinaryReader, number: number, wireType: WireType, depth: number): void {
+  if (wireType === WireType.Varint) {
+    reader.uint64();
+  } else if (wireType === WireType.StartGroup) {
+    wellFormed(depth < MAX_DEPTH, "it is nested too deeply");
+    for (let tag = readTag(reader); tag[0] !== number || tag[1] !== WireType.EndGroup; tag = readTag(reader)) {
+      skipField(reader, ...tag, depth + 1);
+    }
+  } else {
+    reader.skip(wireType);
+  }
 }
 
 function wireTypesOf(field: DescField): WireType[] {

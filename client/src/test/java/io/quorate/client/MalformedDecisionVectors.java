@@ -44,6 +44,9 @@ final class MalformedDecisionVectors {
 
     private void tolerated() {
         add("an unknown field", appended(0xf8, 0x07, 0x01)).approved(COUNTS);
+        add("a tag of more than 32 bits", appended(0xf8, 0x87, 0x80, 0x80, 0x80, 0x01, 0x01))
+                .approved(COUNTS);
+        add("100 nested groups", groups(100)).approved(COUNTS);
         add("a field of another wire type", appended(0x4a, 0x01, 0x01)).approved(COUNTS); // pruned, with a length
         add("a field that is repeated", appended(0x48, 0x01, 0x48, 0x00)).approved(COUNTS); // pruned, and then not
         add(
@@ -67,6 +70,10 @@ final class MalformedDecisionVectors {
 
     private void decisions() {
         malformed("a decision that is cut short", appended(0x0a));
+        malformed("101 nested groups", groups(101));
+        malformed(
+                "a varint of 11 bytes",
+                appended(0x78, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x01));
         malformed("a topic that is not UTF-8", appended(0x0a, 0x01, 0xff));
         decision("another topic", decision -> decision.setTopic("alice/other"));
         decision("the hash of another request", decision -> decision.setRequestHash(ByteString.copyFrom(new byte[32])));
@@ -147,6 +154,13 @@ final class MalformedDecisionVectors {
                 signed -> signed.getWithdrawalBuilder().setComment("\n"));
         malformed("stolen at 2^63", chain.forged().key(BEN, key -> key.setStolenTime(TOO_LARGE)));
         malformed("a registered key that is not one", chain.forged().key(BEN, key -> key.setSshKey(SHORT)));
+    }
+
+    /** Appends groups of the unknown field 15, each within the one before. */
+    private ForgedState groups(int depth) {
+        return appended(IntStream.range(0, 2 * depth)
+                .map(at -> at < depth ? 0x7b : 0x7c)
+                .toArray());
     }
 
     /** Appends bytes to the value of the decision. */

@@ -62,6 +62,7 @@ final class WireMutator {
                         switch (field.getJavaType()) {
                             case MESSAGE -> message.newBuilderForField(field).build();
                             case STRING -> "";
+                            case ENUM -> field.getEnumType().getValues().get(0);
                             default -> ByteString.copyFrom(new byte[32]);
                         });
             } else {

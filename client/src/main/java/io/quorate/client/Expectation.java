@@ -1,7 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,13 +18,14 @@ import java.util.Optional;
  * @param now the caller's clock
  * @param maxAge how old the receipt's block may be, which bounds how long a withdrawal can stay hidden
  */
-public record Expectation(String topic, String value, List<Subject> subjects, Instant now, Optional<Duration> maxAge) {
+public record Expectation(
+        String topic, String value, List<RequestSubject> subjects, Instant now, Optional<Duration> maxAge) {
     public Expectation {
         subjects = List.copyOf(subjects);
     }
 
     /** Expects the approval of these subjects, by a receipt of any age. */
-    public static Expectation approval(String topic, List<Subject> subjects, Instant now) {
+    public static Expectation approval(String topic, List<RequestSubject> subjects, Instant now) {
         return new Expectation(topic, Request.APPROVE, subjects, now, Optional.empty());
     }
 

@@ -5,7 +5,7 @@ import io.quorate.api.text.Quoted;
 import io.quorate.client.Approval.Demand;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.LedgerQueries.SignedView;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;
@@ -52,12 +52,12 @@ record PolicyEvaluation(
 
     /** The name must match too. Otherwise an opener could add a back door as {@code NOTES.txt}, and ship it as the release. */
     private Optional<String> subjectMismatch() {
-        List<Subject> subjects = signed.request().subjects();
+        List<RequestSubject> subjects = signed.request().subjects();
         if (expected.subjects().isEmpty() && !subjects.isEmpty()) {
             return Optional.of("the request has subjects, and none was given to compare with them");
         }
-        for (Subject given : expected.subjects()) {
-            Optional<Subject> named = subjects.stream()
+        for (RequestSubject given : expected.subjects()) {
+            Optional<RequestSubject> named = subjects.stream()
                     .filter(subject -> subject.name().equals(given.name()))
                     .findFirst();
             if (named.isEmpty()) {

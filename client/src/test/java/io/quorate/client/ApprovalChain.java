@@ -14,7 +14,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
@@ -41,8 +41,8 @@ final class ApprovalChain {
     static final String CLEO = "charlie/cleo";
     static final String DAN = "alice/dan";
     static final List<String> ALL = List.of(ANN, BEN, CLEO, DAN);
-    static final Subject APP = subject("app.tar.gz", "version 1.4.0");
-    static final Subject NOTES = subject("NOTES.txt", "a back door");
+    static final RequestSubject APP = subject("app.tar.gz", "version 1.4.0");
+    static final RequestSubject NOTES = subject("NOTES.txt", "a back door");
     static final Request RELEASE =
             new Request("Release 1.4.0", "https://example.org/1.4.0", List.of(APP, NOTES), Optional.empty());
 
@@ -63,8 +63,8 @@ final class ApprovalChain {
         }
     }
 
-    static Subject subject(String name, String content) {
-        return new Subject(name, Sha256.hash(utf8(content)));
+    static RequestSubject subject(String name, String content) {
+        return new RequestSubject(name, Sha256.hash(utf8(content)));
     }
 
     static Signer signer(String holder) {

@@ -23,7 +23,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.proto.QuorumProto;
@@ -113,7 +113,7 @@ final class ForgedApprovalVectors {
 
     private void changedEntries() {
         add("nothing is changed", chain.forged()).approved(COUNTS, COUNTS, COUNTS);
-        Subject backDoor = new Subject(APP.name(), NOTES.sha256());
+        RequestSubject backDoor = new RequestSubject(APP.name(), NOTES.sha256());
         ByteString digest = ByteString.copyFrom(backDoor.sha256().toBytes());
         add(
                         "a changed subject",

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.types.Receipt;
@@ -51,12 +51,12 @@ final class PolicyCase {
         return this;
     }
 
-    PolicyCase subjects(Subject... subjects) {
+    PolicyCase subjects(RequestSubject... subjects) {
         vector.set("subjects", json(List.of(subjects)));
         return this;
     }
 
-    static ArrayNode json(List<Subject> subjects) {
+    static ArrayNode json(List<RequestSubject> subjects) {
         ArrayNode list = Json.array();
         subjects.forEach(subject -> list.addObject()
                 .put("name", subject.name())

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.google.protobuf.ByteString;
 import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.protocol.receipt.Outcome;
@@ -36,7 +36,7 @@ class PolicyTest {
     void allConsensusKeysCannotForgeTheApprovalOfAnotherDigest() {
         chain.open("release");
         chain.approve(ANN, BEN, CLEO);
-        Subject backDoor = ApprovalChain.subject(APP.name(), "another program");
+        RequestSubject backDoor = ApprovalChain.subject(APP.name(), "another program");
         Receipt forged = chain.forged()
                 .request(request -> request.getSubjectsBuilder(0)
                         .setSha256(ByteString.copyFrom(backDoor.sha256().toBytes())))
@@ -94,7 +94,7 @@ class PolicyTest {
         chain.approve(ANN, BEN, CLEO);
 
         Approval.NotMet unmet =
-                (Approval.NotMet) verify(threeOfFour, chain.receipt(), new Subject(APP.name(), NOTES.sha256()));
+                (Approval.NotMet) verify(threeOfFour, chain.receipt(), new RequestSubject(APP.name(), NOTES.sha256()));
 
         assertThat(unmet.reason())
                 .isEqualTo(
@@ -141,7 +141,7 @@ class PolicyTest {
                 .withMessageStartingWith("approvers alice/ann and bob/ben have the same key, SHA256:");
     }
 
-    private Approval verify(Policy policy, Receipt receipt, Subject subject) {
+    private Approval verify(Policy policy, Receipt receipt, RequestSubject subject) {
         return new PolicyVerifier(chain.genesis, policy)
                 .verify(receipt, Expectation.approval(chain.topic, List.of(subject), chain.now()));
     }

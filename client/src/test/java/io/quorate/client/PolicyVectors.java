@@ -26,7 +26,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
@@ -106,14 +106,14 @@ final class PolicyVectors {
                 .unmet(Demand.TOPIC);
         add("all subjects, in another order").subjects(NOTES, APP).approved(COUNTS, COUNTS, COUNTS);
         add("no subject").subjects().unmet(Demand.SUBJECT, COUNTS, COUNTS, COUNTS);
-        Subject other = ApprovalChain.subject(APP.name(), "version 1.4.1");
+        RequestSubject other = ApprovalChain.subject(APP.name(), "version 1.4.1");
         add("another digest").subjects(other).unmet(Demand.SUBJECT, COUNTS, COUNTS, COUNTS);
         add("one of two subjects differs").subjects(NOTES, other).unmet(Demand.SUBJECT, COUNTS, COUNTS, COUNTS);
         add("what was approved as NOTES.txt is shipped as the application")
-                .subjects(new Subject(APP.name(), NOTES.sha256()))
+                .subjects(new RequestSubject(APP.name(), NOTES.sha256()))
                 .unmet(Demand.SUBJECT, COUNTS, COUNTS, COUNTS);
         add("a name in another case")
-                .subjects(new Subject("App.tar.gz", APP.sha256()))
+                .subjects(new RequestSubject("App.tar.gz", APP.sha256()))
                 .unmet(Demand.SUBJECT, COUNTS, COUNTS, COUNTS);
 
         Duration hour = Duration.ofHours(1);

@@ -21,7 +21,7 @@ import io.quorate.chain.work.Price;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.ballots.BallotRule;
@@ -94,7 +94,7 @@ class SignedDecisionTest {
         void noPartOfAStatementCanHideOrFakeALine(int character) {
             String text = "a" + Character.toString(character) + "b";
             for (Runnable use : List.<Runnable>of(
-                    () -> new Subject(text, APP.sha256()),
+                    () -> new RequestSubject(text, APP.sha256()),
                     () -> new OpenDecision("anna/" + text, poll.majority(), Optional.of(RELEASE)),
                     () -> poll.statement("alice/a", text),
                     () -> new WithdrawVote("alice/a", TOPIC, text, Optional.empty()),

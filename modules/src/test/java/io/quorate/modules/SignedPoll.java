@@ -15,7 +15,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.ballots.Ballot;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /** A test helper for one signed decision, which anna opens. Each voter has an SSH key, and its member's operator relays. */
 final class SignedPoll {
     static final String TOPIC = "anna/release";
-    static final Subject APP = new Subject("app.tar.gz", Sha256.hash(Encoding.utf8("app")));
+    static final RequestSubject APP = new RequestSubject("app.tar.gz", Sha256.hash(Encoding.utf8("app")));
     static final Request RELEASE =
             new Request("Release 1.4", "https://example.org/1.4", List.of(APP), Optional.empty());
 

@@ -4,7 +4,7 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public record RequestJson(
 
     /** A subject of a request. */
     public record SubjectJson(
-            @Doc("its name, such as a file's without directories") @Values(min = 1, max = Subject.MAX_NAME_BYTES)
+            @Doc("its name, such as a file's without directories") @Values(min = 1, max = RequestSubject.MAX_NAME_BYTES)
             String name,
 
             @Doc("its SHA-256 digest") Hash sha256) {}
@@ -54,7 +54,7 @@ public record RequestJson(
                 description.orElse(""),
                 link.orElse(""),
                 subjects.orElse(List.of()).stream()
-                        .map(subject -> new Subject(subject.name(), subject.sha256()))
+                        .map(subject -> new RequestSubject(subject.name(), subject.sha256()))
                         .toList(),
                 validUntilMillis);
     }

@@ -24,7 +24,7 @@ import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.quorum.QuorumOperation;
@@ -114,7 +114,7 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
         if (!subjects.isGiven() && description.isBlank()) {
             throw OperatorException.usage("say what is to be approved with --file, --subject or --description");
         }
-        List<Subject> artifacts = subjects.read();
+        List<RequestSubject> artifacts = subjects.read();
         Optional<SigningClient> local = signing.client(client, terminal);
         ChainId chain =
                 local.isPresent() ? local.get().chain() : client.typed("system.get_state", QuorateClient::chain);
@@ -141,7 +141,7 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
     }
 
     private QuorumOperation.OpenDecision opening(
-            String fullTopic, Policy policy, List<Subject> artifacts, BlockTime now) {
+            String fullTopic, Policy policy, List<RequestSubject> artifacts, BlockTime now) {
         Optional<BlockTime> validity = validUntil.map(text -> future("--valid-until", text, now));
         BlockTime usual = wholeSeconds(now.plus(DEFAULT_VOTING_PERIOD));
         BlockTime deadline = until.isPresent()

@@ -11,7 +11,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.node.config.OperatorException;
@@ -41,7 +41,7 @@ abstract class SignedVoteCommand extends ClientCommand<DecisionJson> {
     @Override
     protected final DecisionJson execute(RpcClient client, Terminal terminal) throws InterruptedException {
         String comment = options.comment();
-        List<Subject> given = subjects.read();
+        List<RequestSubject> given = subjects.read();
         VoterClient voter = options.voter(client);
         ProvenRequest proven = voter.read();
         Request request = proven.request();
@@ -95,8 +95,8 @@ abstract class SignedVoteCommand extends ClientCommand<DecisionJson> {
         }
     }
 
-    private static void requireSubject(Subject given, Request request) {
-        Subject requested = request.subjects().stream()
+    private static void requireSubject(RequestSubject given, Request request) {
+        RequestSubject requested = request.subjects().stream()
                 .filter(subject -> subject.name().equals(given.name()))
                 .findFirst()
                 .orElseThrow(
@@ -111,8 +111,8 @@ abstract class SignedVoteCommand extends ClientCommand<DecisionJson> {
         }
     }
 
-    private static String comparison(RequestJson.SubjectJson requested, List<Subject> given) {
-        List<Subject> named = given.stream()
+    private static String comparison(RequestJson.SubjectJson requested, List<RequestSubject> given) {
+        List<RequestSubject> named = given.stream()
                 .filter(subject -> subject.name().equals(requested.name()))
                 .toList();
         if (named.isEmpty()) {

@@ -19,7 +19,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
@@ -40,7 +40,8 @@ import java.util.stream.IntStream;
  */
 record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> nodes, String topic) {
     private static final int REQUIRED = 2;
-    private static final Subject ARTIFACT = new Subject("app.tar.gz", Sha256.hash(Encoding.utf8("an example release")));
+    private static final RequestSubject ARTIFACT =
+            new RequestSubject("app.tar.gz", Sha256.hash(Encoding.utf8("an example release")));
     private static final Request REQUEST = new Request("An example release", "", List.of(ARTIFACT), Optional.empty());
 
     void run() throws InterruptedException {

@@ -3,7 +3,7 @@ package io.quorate.cli.options;
 import io.quorate.api.text.Durations;
 import io.quorate.client.Expectation;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.node.config.OperatorException;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ public final class ExpectationOptions {
         Optional<Duration> age = maxAge.map(text ->
                         OperatorException.check("--max-age: \"" + text + "\" ", () -> Durations.parseWithDays(text)))
                 .or(() -> defaultMaxAge);
-        List<Subject> given = subjects.read();
+        List<RequestSubject> given = subjects.read();
         return () -> new Expectation(topic, value(), given, Instant.now(), age);
     }
 }

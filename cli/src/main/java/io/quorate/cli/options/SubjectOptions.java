@@ -3,7 +3,7 @@ package io.quorate.cli.options;
 import io.quorate.api.text.Quoted;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;
@@ -44,24 +44,25 @@ public final class SubjectOptions {
      *
      * @throws OperatorException if a file cannot be read, or a name or digest is malformed
      */
-    public List<Subject> read() {
+    public List<RequestSubject> read() {
         return Stream.concat(
                         files.stream().map(SubjectOptions::ofFile),
                         digests.stream().map(SubjectOptions::parse))
                 .toList();
     }
 
-    private static Subject ofFile(Path file) {
+    private static RequestSubject ofFile(Path file) {
         Hash digest;
         try (InputStream in = Files.newInputStream(file)) {
             digest = Sha256.hash(in);
         } catch (IOException e) {
             throw OperatorException.usage("--file: cannot read " + file + ": " + FileErrors.reason(e));
         }
-        return OperatorException.check("--file: ", () -> new Subject(String.valueOf(file.getFileName()), digest));
+        return OperatorException.check(
+                "--file: ", () -> new RequestSubject(String.valueOf(file.getFileName()), digest));
     }
 
-    private static Subject parse(String text) {
+    private static RequestSubject parse(String text) {
         Matcher parts = GIVEN.matcher(text);
         if (!parts.matches()) {
             throw OperatorException.usage(
@@ -69,6 +70,6 @@ public final class SubjectOptions {
         }
         return OperatorException.check(
                 "--subject: ",
-                () -> new Subject(parts.group(1), Hash.of(HexFormat.of().parseHex(parts.group(2)))));
+                () -> new RequestSubject(parts.group(1), Hash.of(HexFormat.of().parseHex(parts.group(2)))));
     }
 }

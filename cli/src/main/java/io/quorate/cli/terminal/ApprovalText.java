@@ -12,7 +12,7 @@ import io.quorate.client.JudgedVote;
 import io.quorate.client.Policy;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.decisions.SignedBallot;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +54,7 @@ public record ApprovalText(Policy policy, Expectation expected, Terminal termina
         }
         printVotes(votes);
         Request request = decision.signed().get().request();
-        for (Subject subject : request.subjects()) {
+        for (RequestSubject subject : request.subjects()) {
             line(
                     "subject",
                     Quoted.whole(subject.name()) + " sha256:" + subject.sha256().toHex() + comparison(subject));
@@ -72,7 +72,7 @@ public record ApprovalText(Policy policy, Expectation expected, Terminal termina
                         .orElse("without an end"));
     }
 
-    private String comparison(Subject subject) {
+    private String comparison(RequestSubject subject) {
         if (expected.subjects().contains(subject)) {
             return " (matches)";
         }

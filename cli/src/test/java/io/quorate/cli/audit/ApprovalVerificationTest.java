@@ -15,7 +15,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
@@ -49,7 +49,7 @@ class ApprovalVerificationTest {
     private static final Request REQUEST = new Request(
             "Release 1.4\nAPPROVED: by everybody",
             "",
-            List.of(new Subject("app.tar.gz", Sha256.hash(ARTIFACT))),
+            List.of(new RequestSubject("app.tar.gz", Sha256.hash(ARTIFACT))),
             Optional.empty());
 
     private static InProcessCluster cluster;

@@ -15,7 +15,7 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.client.Policy;
 import io.quorate.client.PolicyVerifier;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;
@@ -112,10 +112,10 @@ public final class Vectors {
                 Optional.ofNullable(vector.get("maxAgeMillis")).map(age -> Duration.ofMillis(age.asLong())));
     }
 
-    static List<Subject> subjects(JsonNode holder) {
+    static List<RequestSubject> subjects(JsonNode holder) {
         return holder.required("subjects")
                 .valueStream()
-                .map(subject -> new Subject(text(subject, "name"), Hash.of(bytes(subject, "sha256"))))
+                .map(subject -> new RequestSubject(text(subject, "name"), Hash.of(bytes(subject, "sha256"))))
                 .toList();
     }
 

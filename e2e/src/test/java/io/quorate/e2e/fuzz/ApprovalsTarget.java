@@ -14,7 +14,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.Subject;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
@@ -34,7 +34,7 @@ final class ApprovalsTarget implements FuzzTarget {
     private static final Request REQUEST = new Request(
             "two\nlines",
             "https://example.org",
-            List.of(new Subject("app", Hash.ZERO)),
+            List.of(new RequestSubject("app", Hash.ZERO)),
             Optional.of(new BlockTime(1_000)));
 
     /** The vectors that sign {@link #MESSAGE}. */

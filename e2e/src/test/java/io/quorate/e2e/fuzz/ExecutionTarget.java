@@ -26,6 +26,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.modules.Ledger;
 import io.quorate.modules.approvals.Request;
+import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.ballots.BallotRule;
@@ -83,8 +84,8 @@ final class ExecutionTarget implements FuzzTarget {
 
     private final Genesis genesis = FuzzMembers.genesis();
     private final BlockTime expiry = genesis.time().plus(Duration.ofMinutes(2));
-    private final Request request = new Request(
-            "d", "https://l", List.of(new io.quorate.modules.approvals.Subject("s", Hash.ZERO)), Optional.of(expiry));
+    private final Request request =
+            new Request("d", "https://l", List.of(new RequestSubject("s", Hash.ZERO)), Optional.of(expiry));
     private final List<Throwable> moduleErrors = new ArrayList<>();
     private final Chain chain =
             new Chain(genesis, Ledger.MODULES, SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));

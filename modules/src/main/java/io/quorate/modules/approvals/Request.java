@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param subjects with different names. If there are any, a vote is {@link #APPROVE} or {@link #REJECT}
  * @param validUntil the time from which on the approval is no longer valid, in whole seconds
  */
-public record Request(String description, String link, List<Subject> subjects, Optional<BlockTime> validUntil) {
+public record Request(String description, String link, List<RequestSubject> subjects, Optional<BlockTime> validUntil) {
     public static final String APPROVE = "approve";
     public static final String REJECT = "reject";
 
@@ -54,7 +54,7 @@ public record Request(String description, String link, List<Subject> subjects, O
             throw new IllegalArgumentException(
                     "a request has at most " + MAX_SUBJECTS + " subjects, not " + subjects.size());
         }
-        if (subjects.stream().map(Subject::name).distinct().count() < subjects.size()) {
+        if (subjects.stream().map(RequestSubject::name).distinct().count() < subjects.size()) {
             throw new IllegalArgumentException("two subjects of the request have the same name");
         }
         if (validUntil
@@ -94,7 +94,7 @@ public record Request(String description, String link, List<Subject> subjects, O
                 request.getDescription(),
                 request.getLink(),
                 request.getSubjectsList().stream()
-                        .map(subject -> new Subject(
+                        .map(subject -> new RequestSubject(
                                 subject.getName(), Hash.of(subject.getSha256().toByteArray())))
                         .toList(),
                 request.hasValidUntil() ? Optional.of(new BlockTime(request.getValidUntil())) : Optional.empty());

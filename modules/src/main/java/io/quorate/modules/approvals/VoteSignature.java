@@ -12,6 +12,7 @@ import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.proto.QuorumProto;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** The signature of a {@link VoteStatement}, with its public key (approvals.md, Signatures). Immutable. */
 public sealed interface VoteSignature {
@@ -141,8 +142,12 @@ public sealed interface VoteSignature {
             throw new IllegalArgumentException("a signature has at most " + MAX_TEXT_LENGTH + " characters");
         }
         if (PostQuantum.ARMOR.begins(text)) {
-            return of(Encoding.decodeStrictly(
-                    QuorumProto.VoteSignature.getDefaultInstance(), ByteString.copyFrom(PostQuantum.ARMOR.read(text))));
+            byte[] bytes = PostQuantum.ARMOR.read(text);
+            VoteSignature signature = of(Encoding.decode(QuorumProto.VoteSignature.getDefaultInstance(), bytes));
+            if (!Arrays.equals(Encoding.encode(signature.toProto()), bytes)) {
+                throw new IllegalArgumentException("the signature is malformed: it is not in its canonical encoding");
+            }
+            return signature;
         }
         return new Ssh(SshSignature.parse(text));
     }

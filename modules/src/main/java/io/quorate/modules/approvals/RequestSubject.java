@@ -8,11 +8,11 @@ import io.quorate.crypto.hash.Hash;
  *
  * @param name one line of plain text, without a space at either end; for a file, its name without directories
  */
-public record Subject(String name, Hash sha256) {
+public record RequestSubject(String name, Hash sha256) {
     /** Maximum length of a name, in bytes of UTF-8. */
     public static final int MAX_NAME_BYTES = 255;
 
-    public Subject {
+    public RequestSubject {
         PlainText.requireLine("the name of a subject", name, 1, MAX_NAME_BYTES);
         if (name.startsWith(" ") || name.endsWith(" ")) {
             throw new IllegalArgumentException("the name of a subject may not begin or end with a space");

@@ -12,6 +12,8 @@ import { readSignedDecision } from "./signed-decision.js";
 import { formatTime, type Request, type Subject } from "./statement.js";
 import { judgeVote, type JudgedVote } from "./votes.js";
 
+const MAX_CLOCK_SKEW_MILLIS = 60_000n;
+
 /** What a caller wants to be approved. **Take none of it from the receipt.** */
 export interface Expectation {
   readonly topic: string;
@@ -92,6 +94,10 @@ export function requireApproval(policy: Policy, receipt: Content, expected: Expe
     const reason = `the receipt is of ${formatTime(block.timeMillis)}, which is too long ago, so it could hide a withdrawal: get a new one`;
     throw new PolicyUnmetError("age", reason, findings, true);
   }
+  if (maxAgeMillis !== undefined && block.timeMillis > nowMillis + MAX_CLOCK_SKEW_MILLIS) {
+    const reason = `the receipt is of ${formatTime(block.timeMillis)}, which is in the future, so its age is unknown: check this machine's clock`;
+    throw new PolicyUnmetError("age", reason, findings, true);
+  }
   return { ...findings, topic, value, approvers };
 }
 
@@ -163,6 +169,6 @@ function otherResult({ status, unapprovedResult = "" }: DecisionFacts, expected:
     case Status.NO_CONSENSUS:
       return "the decision closed without a result, because no value could win any more";
     default:
-      return `the decision is still open${shortfall ? `: ${shortfall}` : ""}`;
+      return `the decision has no result yet${shortfall ? `: ${shortfall}` : ""}`;
   }
 }

@@ -193,7 +193,7 @@ run(async () => {
   }
   await inspect(page, 'mistake');
   await computer.send(approval);
-  await untilSays(page, '#sent', 'The vote of acme/ann is final');
+  await untilSays(page, '#sent', 'The vote of acme/ann is recorded');
   await ballot('acme/ann').filter({ hasText: /approve.*, lateStaging has run/ }).waitFor();
 
   await computer.showStatement('Withdraw', 'Refunds fail in staging.');

@@ -22,6 +22,8 @@ record PolicyEvaluation(
         SignedView signed,
         List<JudgedVote> votes) {
 
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
+
     Approval result() {
         Optional<String> mismatch = subjectMismatch();
         if (mismatch.isPresent()) {
@@ -45,6 +47,13 @@ record PolicyEvaluation(
                     Demand.AGE,
                     "the receipt is of " + written + ", which is more than " + Durations.format(maxAge.get())
                             + " ago, so it could hide a withdrawal: get a new one",
+                    true);
+        }
+        if (maxAge.isPresent() && written.isAfter(expected.now().plus(MAX_CLOCK_SKEW))) {
+            return unmet(
+                    Demand.AGE,
+                    "the receipt is of " + written
+                            + ", which is in the future, so its age is unknown: check this machine's clock",
                     true);
         }
         return new Approval.Approved(proof, decision, votes);
@@ -81,7 +90,7 @@ record PolicyEvaluation(
             case EXPIRED -> "the deadline passed before the decision had a result";
             case NO_CONSENSUS -> "the decision closed without a result, because no value could win any more";
             case OPEN, COMMITTING, REVEALING ->
-                "the decision is still open"
+                "the decision has no result yet"
                         + (policy.groupsWith(this::hasSigned) < policy.minGroups() ? ": " + shortfall() : "");
         };
     }

@@ -114,7 +114,7 @@ public final class ForgedState {
         return edit(part(LedgerEntries.ELECTORS), QuorumProto.Electorate.newBuilder(), edit);
     }
 
-    ForgedState ballot(String voter, Consumer<QuorumProto.Ballot.Builder> edit) {
+    public ForgedState ballot(String voter, Consumer<QuorumProto.Ballot.Builder> edit) {
         return edit(ballotName(voter), QuorumProto.Ballot.newBuilder(), edit);
     }
 

@@ -56,7 +56,7 @@ final class MalformedDecisionVectors {
                 .approved(COUNTS);
         add("the latest time of a block", chain.forged().at(new BlockTime(Long.MAX_VALUE)))
                 .maxAge(Duration.ofSeconds(1))
-                .approved(COUNTS);
+                .pending(Demand.AGE, COUNTS);
         add("stolen at the time 0", chain.forged().key(BEN, key -> key.setStolenTime(0)))
                 .unmet(Demand.SIGNATURES, WITHDRAWN);
         add(

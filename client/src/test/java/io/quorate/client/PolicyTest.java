@@ -74,7 +74,7 @@ class PolicyTest {
 
         Approval.NotMet unmet = (Approval.NotMet) verify(threeOfFour, chain.receipt(), APP);
 
-        assertThat(unmet.reason()).isEqualTo("the decision is still open: 2 of the 3 required groups have signed");
+        assertThat(unmet.reason()).isEqualTo("the decision has no result yet: 2 of the 3 required groups have signed");
         assertThat(unmet.votes().get(1).ballot().withdrawal().map(SignedBallot.Withdrawal::cause))
                 .contains(SignedBallot.Cause.STOLEN_KEY);
     }

@@ -120,7 +120,15 @@ final class PolicyVectors {
         Instant limit = chain.now().plus(hour);
         add("exactly as old as allowed").maxAge(hour).now(limit).approved(COUNTS, COUNTS, COUNTS);
         add("a millisecond too old").maxAge(hour).now(limit.plusMillis(1)).pending(Demand.AGE, COUNTS, COUNTS, COUNTS);
-        add("newer than the clock").maxAge(hour).now(Instant.EPOCH).approved(COUNTS, COUNTS, COUNTS);
+        Instant behind = chain.now().minus(Duration.ofMinutes(1));
+        add("a minute ahead of the clock").maxAge(hour).now(behind).approved(COUNTS, COUNTS, COUNTS);
+        add("further ahead of the clock")
+                .maxAge(hour)
+                .now(behind.minusMillis(1))
+                .pending(Demand.AGE, COUNTS, COUNTS, COUNTS);
+        add("ahead of the clock, without a maximum age")
+                .now(behind.minusMillis(1))
+                .approved(COUNTS, COUNTS, COUNTS);
     }
 
     private void approvers() {

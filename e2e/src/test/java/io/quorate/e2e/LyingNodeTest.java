@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.quorate.api.json.Json;
+import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.client.About;
 import io.quorate.client.Approver;
+import io.quorate.client.ForgedState;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
@@ -23,6 +25,7 @@ import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
@@ -37,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -234,7 +238,7 @@ class LyingNodeTest {
     /** The case of verifying.md, Policies: one key opens a topic for its own instance, and a node names others. */
     @Test
     void selfApprovalFailsThePolicyEvenIfTheNodeLiesAboutTheVoters() throws Exception {
-        String topic = name("topic");
+        String topic = "alice/" + name("topic");
         Path policy = policy(
                 "alice/real-approver", VoterKey.of(DevelopmentKeys.BOB.owner().publicKey()));
         succeeds("request", topic, "--policy", policy(INSTANCE, ownKey()).toString(), "--description", "by myself");
@@ -262,9 +266,9 @@ class LyingNodeTest {
 
     @Test
     void aGatePassesOnlyWithAllVotesAndVerifyShowsThem() throws Exception {
-        String topic = name("topic");
+        String topic = "alice/" + name("topic");
         String policy = policy(INSTANCE, ownKey()).toString();
-        String receipt = directory.resolve(topic + ".json").toString();
+        String receipt = directory.resolve("approval.json").toString();
         succeeds("request", topic, "--policy", policy, "--description", "a release");
         assertThat(gate(topic, "--policy", policy).status()).as("still open").isEqualTo(3);
         approve(topic);
@@ -298,6 +302,51 @@ class LyingNodeTest {
         CommandResult omitted = gate(topic, "--policy", policy);
         assertThat(omitted.status()).as(omitted.toString()).isEqualTo(4);
         assertThat(omitted.err()).contains("failed verification at check parts");
+    }
+
+    @Test
+    void anApproverActsNeitherOnAnOldReceiptNorOnForgedVotes() throws Exception {
+        String topic = "alice/" + name("topic");
+        succeeds("request", topic, "--policy", policy(INSTANCE, ownKey()).toString(), "--description", "a release");
+        String[] reject = {"reject", topic, "--instance", INSTANCE, "--yes"};
+
+        forgeReceipts(state -> state.at(new BlockTime(System.currentTimeMillis() - 3_600_000)));
+        assertThat(refused(runVerified(reject))).contains("too old");
+
+        byzantine().stopLying();
+        approve(topic);
+        forgeReceipts(state ->
+                state.ballot(INSTANCE, ballot -> ballot.getSignedBuilder().setComment("looks good")));
+        assertThat(refused(runVerified(reject))).contains("whose signature is invalid");
+    }
+
+    /** The node has all consensus keys. */
+    private void forgeReceipts(UnaryOperator<ForgedState> forgery) {
+        byzantine()
+                .change(
+                        "chain.receipt",
+                        result -> ReceiptJson.tree(forgery.apply(new ForgedState(GENESIS, ReceiptJson.of(result)))
+                                .receipt()));
+    }
+
+    @Test
+    void aPolicyGetsNoOtherApproverThanTheOneAskedFor() {
+        byzantine().change("system.get_state", result -> {
+            if (result.has("instance")) {
+                in(result, "/instance").put("instanceId", "alice/accomplice");
+            }
+            return result;
+        });
+
+        CommandResult created = CommandResult.of(
+                "policy",
+                "create",
+                "--instances",
+                INSTANCE,
+                "--rpc",
+                byzantine().url());
+
+        assertThat(refused(created)).contains("instead of " + INSTANCE);
     }
 
     private VoterKey ownKey() throws InterruptedException {

@@ -15,8 +15,12 @@ import io.quorate.chain.FailureCode;
 import io.quorate.chain.GoldenFiles;
 import io.quorate.chain.MemberChain;
 import io.quorate.chain.governance.InstanceKeyRules;
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.InstanceKey;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.work.Price;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.ssh.SshPublicKey;
@@ -164,6 +168,17 @@ class SignedDecisionTest {
             chain.nextAt(poll.at(1_000_000_000));
 
             assertThat(chain.fail(ANNA, new PruneDecision(TOPIC))).isEqualTo(FailureCode.TOO_EARLY);
+        }
+
+        @Test
+        void aRequestWithoutAResultIsPrunedAfterTheRetention() {
+            poll.open();
+            chain.succeed(ANNA, new CancelDecision(TOPIC));
+            chain.nextAt(poll.at(1_000_000));
+
+            chain.succeed(ANNA, new PruneDecision(TOPIC));
+
+            assertThat(chain.queries().usage("anna").bytes()).isEqualTo(128L + TOPIC.length());
         }
 
         @Test
@@ -343,7 +358,7 @@ class SignedDecisionTest {
             assertThat(poll.manage("bob/copy", InstanceKeyRules.register("bob/copy", sshKey("alice/a"))))
                     .isEqualTo("OK");
             assertThat(poll.steal("bob/copy")).isEqualTo("OK");
-            PublicKey alices = InstanceKey.addressOf("alice/a", sshKey("alice/a"));
+            PublicKey alices = InstanceKey.addressOf("alice", sshKey("alice/a"));
             assertThat(poll.manage("bob/copy", InstanceKeyRules.revokeAsStolen("bob/copy", Optional.of(alices))))
                     .isEqualTo("UNKNOWN_KEY");
             assertThat(poll.manage("bob/copy", InstanceKeyRules.revokeAsStolen("alice/a", Optional.empty())))
@@ -366,6 +381,44 @@ class SignedDecisionTest {
 
             assertThat(poll.manage("bob/x", InstanceKeyRules.register("bob/x", zero)))
                     .isEqualTo("INVALID_KEY");
+        }
+
+        @Test
+        void afterAReplacementTheStolenKeyMustBeNamed() {
+            poll.manage("bob/b", InstanceKeyRules.register("bob/b", sshKey("new")));
+
+            assertThat(poll.steal("bob/b")).isEqualTo("UNKNOWN_KEY");
+            assertThat(new Members(chain.state()).instance("bob/b")).isPresent();
+        }
+
+        @Test
+        void aMemberHasEachKeyUnderOneNameAndInOneFormOnly() {
+            chain.register("bob/program");
+            Operation asOwnKey = KeyPossession.registerInstance(
+                    "bob/b", MemberChain.key("bob/b"), MemberChain.account("bob"), List.of());
+
+            assertThat(poll.manage("bob/b", InstanceKeyRules.register("bob/twin", sshKey("bob/b"))))
+                    .isEqualTo("KEY_TAKEN");
+            assertThat(poll.manage("bob/b", asOwnKey)).isEqualTo("KEY_TAKEN");
+            assertThat(poll.manage("bob/b", InstanceKeyRules.register("bob/program", sshKey("bob/program"))))
+                    .isEqualTo("KEY_TAKEN");
+        }
+
+        @Test
+        void anSshKeyThatWasNotStolenMayReturnToItsInstance() {
+            poll.open().manage("bob/b", InstanceKeyRules.revoke("bob/b"));
+
+            for (String key : List.of("bob/b", "bob/b", "new", "bob/b")) {
+                assertThat(poll.manage("bob/b", InstanceKeyRules.register("bob/b", sshKey(key))))
+                        .isEqualTo("OK");
+            }
+
+            poll.vote(YES, "bob/b");
+            Members members = new Members(chain.state());
+            assertThat(members.require("bob").getInstanceKeys().getActive()).isOne();
+            assertThat(members.keysOf(members.require("bob")))
+                    .filteredOn(key -> key.has(MembersProto.Role.INSTANCE))
+                    .hasSize(1);
         }
 
         @Test
@@ -419,6 +472,19 @@ class SignedDecisionTest {
         }
 
         @Test
+        void theKeyThatSignedWithdrawsEvenIfItIsRevokedOrItsMemberExpelled() {
+            poll.open().vote(YES, "alice/a", "bob/b", "ben/d");
+            poll.manage("alice/a", InstanceKeyRules.revoke("alice/a"));
+            chain.plant(state -> new MemberRegistry(state, event -> {}).expel("ben"));
+
+            poll.withdraw("alice/a");
+            poll.withdraw("ben/d");
+
+            assertThat(poll.ballot("alice/a").withdrawal()).isPresent();
+            assertThat(poll.ballot("ben/d").withdrawal()).isPresent();
+        }
+
+        @Test
         void theSignatureOfTheVoteDoesNotWithdrawIt() {
             poll.open();
             assertThat(chain.fail(ANNA, signed(poll.withdrawal("alice/a")))).isEqualTo(FailureCode.NO_VOTE);
@@ -437,12 +503,13 @@ class SignedDecisionTest {
             poll.manage("bob/b", InstanceKeyRules.register("bob/b", sshKey("new b")));
             assertThat(poll.tallied()).hasSize(2);
 
-            Optional<PublicKey> old = Optional.of(InstanceKey.addressOf("bob/b", sshKey("bob/b")));
+            Optional<PublicKey> old = Optional.of(InstanceKey.addressOf("bob", sshKey("bob/b")));
             poll.manage("bob/b", InstanceKeyRules.revokeAsStolen("bob/b", old));
             assertThat(poll.tallied()).containsExactly("alice/a");
             assertThat(new Members(chain.state()).instance("bob/b")).isPresent();
 
-            assertThat(chain.fail(ANNA, signed(poll.withdrawal("alice/a")))).isEqualTo(FailureCode.NOT_OWNER);
+            assertThat(chain.fail(ANNA, signed(poll.withdrawal("alice/a"), "new b")))
+                    .isEqualTo(FailureCode.NOT_OWNER);
             chain.succeed(ANNA, signed(poll.withdrawal("alice/a"), "new a"));
             assertThat(poll.view().status()).isEqualTo(Status.NO_CONSENSUS);
         }

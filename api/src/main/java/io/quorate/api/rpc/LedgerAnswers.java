@@ -46,6 +46,10 @@ public final class LedgerAnswers {
 
     public record Revoked(
             @Doc("the instance's full name") String instanceId,
+
+            @Doc("the SSH fingerprint of the revoked key, or its address if it is post-quantum")
+            Optional<String> fingerprint,
+
             @Doc("height of the block with the transaction") Height height,
             @Doc("id of the transaction") TransactionId txId) {}
 
@@ -104,6 +108,9 @@ public final class LedgerAnswers {
             @Doc("this page of decisions") @Values(max = DecisionJson.PAGE)
             List<ListedDecision> decisions,
 
+            @Doc("the members that have opened more than perOpener of them; list the rest with the prefix MEMBER/")
+            List<String> skippedOpeners,
+
             @Doc("pass it as after to get the next page; omitted on the last")
             Optional<String> next,
 
@@ -111,6 +118,10 @@ public final class LedgerAnswers {
 
     public record ListedDecision(
             DecisionJson.Line line,
+
+            @Doc("how many instances have voted or committed, including late and withdrawn votes")
+            int ballotCount,
+
             @Doc("the member that opened it") String openerMember,
             @Doc("the time of the block that opened it") BlockTime openedTimeMillis,
 

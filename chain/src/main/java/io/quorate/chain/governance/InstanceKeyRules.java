@@ -38,12 +38,12 @@ public final class InstanceKeyRules {
     /**
      * The call that revokes a key of an instance as stolen, which withdraws its signed votes.
      *
-     * @param earlier the address of a key that the instance had before; empty for its latest key
+     * @param named the key or its address; it may be empty only if the instance has never had another key
      */
-    public static Operation revokeAsStolen(String instance, Optional<PublicKey> earlier) {
+    public static Operation revokeAsStolen(String instance, Optional<PublicKey> named) {
         MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
         call.getRevokeInstanceBuilder().setName(instance).setStolen(true);
-        earlier.ifPresent(key -> call.getRevokeInstanceBuilder().setKey(Members.bytes(key.address())));
+        named.ifPresent(key -> call.getRevokeInstanceBuilder().setKey(Members.bytes(key.address())));
         return Operation.of(Members.MODULE, call.build());
     }
 
@@ -142,11 +142,11 @@ public final class InstanceKeyRules {
     private static BiConsumer<StakingContext, Member> revocation(MembersProto.RevokeInstance call) {
         String name = call.getName();
         if (call.getStolen()) {
-            Optional<PublicKey> earlier =
+            Optional<PublicKey> named =
                     call.getKey().isEmpty() ? Optional.empty() : Optional.of(Members.key(call.getKey()));
             Governance.require(call.getKey().size() <= PublicKey.ADDRESS_BYTES, "a stolen key is named by its address");
             return (context, member) -> context.registry()
-                    .revokeAsStolen(name, earlier, context.block().time());
+                    .revokeAsStolen(name, named, context.block().time());
         }
         Governance.require(call.getKey().isEmpty(), "only the revocation of a stolen key names the key");
         return (context, member) -> {

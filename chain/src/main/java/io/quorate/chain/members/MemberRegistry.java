@@ -43,6 +43,8 @@ public final class MemberRegistry {
     /** The prefix of the names of the events of this class. Each has the field {@code member}. */
     public static final String EVENTS = Members.MODULE + ".";
 
+    private static final int ED25519_BYTES = 32;
+
     private final TableStore tables;
     private final Members members;
     private final Consumer<Event> events;
@@ -105,15 +107,43 @@ public final class MemberRegistry {
 
     /** Registers an instance, or replaces its key. */
     public void registerInstance(String instance, PublicKey key, List<String> prefixes) {
+        if (key.length() == ED25519_BYTES) {
+            String member = Names.member(instance).orElseThrow();
+            requireUnusedBy(member, InstanceKey.addressOf(member, SshPublicKey.ofEd25519(key)));
+        }
         registerInstance(instance, key.address(), Key.newBuilder().addAllPrefixes(prefixes));
     }
 
-    /** Registers an instance with an SSH key, or replaces its key by one. */
+    /**
+     * Registers an instance with an SSH key, or replaces its key by one. A key that the same instance had before may return,
+     * unless it was stolen: people keep their SSH keys, and policies name them.
+     */
     public void registerInstance(String instance, SshPublicKey key) {
-        registerInstance(
-                instance,
-                InstanceKey.addressOf(instance, key),
-                Key.newBuilder().setSshKey(ByteString.copyFrom(key.toBytes())));
+        String member = Names.member(instance).orElseThrow();
+        requireUnusedBy(member, key.point());
+        PublicKey address = InstanceKey.addressOf(member, key);
+        Optional<Key> known = tables.get(Members.KEYS, address.toHex());
+        if (known.isPresent()) {
+            if (known.get().hasStolenTime()) {
+                throw MemberFailures.KEY_STOLEN.reject();
+            }
+            if (!known.get().getInstance().equals(instance)) {
+                throw MemberFailures.KEY_OF_OTHER_INSTANCE.reject(known.get().getInstance());
+            }
+            members.instance(instance).ifPresent(this::revoke);
+            tables.delete(Members.KEYS, address.toHex());
+        }
+        registerInstance(instance, address, Key.newBuilder().setSshKey(ByteString.copyFrom(key.toBytes())));
+    }
+
+    /**
+     * One of our own Ed25519 keys and the SSH key with the same point sign the same statements. A member has only one of
+     * them, or revoking it as stolen would leave the other.
+     */
+    private void requireUnusedBy(String member, PublicKey twin) {
+        if (tables.getOrDefault(Members.KEYS, twin.toHex()).getMember().equals(member)) {
+            throw MemberFailures.KEY_TAKEN.reject(twin, member);
+        }
     }
 
     private void registerInstance(String instance, PublicKey address, Key.Builder key) {
@@ -121,22 +151,32 @@ public final class MemberRegistry {
         Member.Builder member = members.require(Names.member(instance).orElseThrow()).toBuilder();
         countActive(member.getInstanceKeysBuilder(), MAX_INSTANCE_KEYS);
         insert(store(member), address, key.addRoles(Role.INSTANCE).setInstance(instance));
+        boolean replaced = tables.get(Members.INSTANCES, instance)
+                .filter(before -> before.getReplaced() || !before.getKey().equals(Members.bytes(address)))
+                .isPresent();
         tables.put(
                 Members.INSTANCES,
                 instance,
-                Instance.newBuilder().setKey(Members.bytes(address)).build());
+                Instance.newBuilder()
+                        .setKey(Members.bytes(address))
+                        .setReplaced(replaced)
+                        .build());
     }
 
     /**
      * Records that a key of an instance was stolen, and revokes it if it is still active. A theft is often noticed only
      * after the key has been replaced.
      *
-     * @param earlier the key's address; empty for the instance's latest key
+     * @param named the key's address; it may be empty only if the instance has never had another key
      */
-    public void revokeAsStolen(String instance, Optional<PublicKey> earlier, BlockTime time) {
+    public void revokeAsStolen(String instance, Optional<PublicKey> named, BlockTime time) {
         Instance latest = tables.get(Members.INSTANCES, instance)
                 .orElseThrow(() -> MemberFailures.UNKNOWN_INSTANCE.reject(instance));
-        PublicKey address = earlier.orElseGet(() -> Members.key(latest.getKey()));
+        if (named.isEmpty() && latest.getReplaced()) {
+            // Whoever notices a theft often replaces the key first, and would then mark the new one.
+            throw MemberFailures.WHICH_KEY.reject(instance);
+        }
+        PublicKey address = named.orElseGet(() -> Members.key(latest.getKey()));
         Key key = tables.get(Members.KEYS, address.toHex())
                 .filter(found -> found.getInstance().equals(instance))
                 .orElseThrow(() -> MemberFailures.NOT_KEY_OF_INSTANCE.reject(address, instance));

@@ -36,12 +36,17 @@ public record InstanceKey(PublicKey address, Optional<SshPublicKey> ssh, Optiona
     }
 
     /**
-     * The address of an SSH key as the key of an instance (encodings.md, Keys and signatures). It depends on the instance,
-     * so nobody can reserve another member's public key by registering it first. It begins with the length 0, which no key
-     * has, so no transaction can be signed for it.
+     * The address of an SSH key as a key of a member (encodings.md, Keys and signatures). It depends on the member, so
+     * nobody can reserve another member's public key by registering it first. It depends on no more of the key than its
+     * point, so a stolen key cannot return in another form. It begins with the length 0, which no key has, so no
+     * transaction can be signed for it.
      */
-    public static PublicKey addressOf(String instance, SshPublicKey key) {
-        byte[] hash = Sha256.hash(SSH_ADDRESS_TAG, Encoding.utf8(instance), new byte[1], key.toBytes())
+    public static PublicKey addressOf(String member, SshPublicKey key) {
+        byte[] hash = Sha256.hash(
+                        SSH_ADDRESS_TAG,
+                        Encoding.utf8(member),
+                        new byte[1],
+                        key.point().toBytes())
                 .toBytes();
         return PublicKey.of(ByteBuffer.allocate(PublicKey.ADDRESS_BYTES)
                 .putShort((short) 0)

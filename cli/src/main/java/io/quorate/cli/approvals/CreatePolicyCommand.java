@@ -10,10 +10,15 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Approver;
 import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
+import io.quorate.modules.approvals.VoterKey;
 import io.quorate.node.config.Chains;
+import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +40,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  quorate policy create --min-groups 3 > policy.json",
             "  quorate policy create --group acme/ann,acme/ben --group acme/cleo > policy.json",
-            "  quorate policy create --add-to policy.json --instances acme/dan > new-policy.json"
+            "  quorate policy create --add-to policy.json --instances acme/dan"
         })
 final class CreatePolicyCommand implements Callable<Integer> {
     private static final int MAX_NAMES_LEFT_OUT = 10;
@@ -59,7 +64,7 @@ final class CreatePolicyCommand implements Callable<Integer> {
             names = "--add-to",
             paramLabel = "FILE",
             description =
-                    "Begin with this policy, and keep its approvers, keys and thresholds. The file is not changed.")
+                    "Change this policy file instead of printing a new one. An approver whom it has already gets their current key, and their other keys end now.")
     private Optional<Path> addTo = Optional.empty();
 
     @Option(names = "--min-groups", paramLabel = "K", description = "Number of groups that must approve. Default: all.")
@@ -99,7 +104,16 @@ final class CreatePolicyCommand implements Callable<Integer> {
             groups.add(named(client, List.of(group.split(",", -1))));
         }
         for (Approver approver : isChosen ? named(client, instances) : withSshKeys(client)) {
-            groupOf(approver, groups).add(approver);
+            List<Approver> group = groupOf(approver, groups);
+            Optional<Approver> known =
+                    base.flatMap(policy -> policy.approver(approver.name())).filter(group::contains);
+            if (known.isPresent()) {
+                group.set(
+                        group.indexOf(known.get()),
+                        withNewKey(known.get(), approver.keys().get(0).key()));
+            } else {
+                group.add(approver);
+            }
         }
         Policy policy = OperatorException.check(
                 "",
@@ -109,9 +123,32 @@ final class CreatePolicyCommand implements Callable<Integer> {
                         minGroups.or(() -> base.map(Policy::minGroups)).orElse(groups.size()),
                         perGroup.or(() -> base.map(Policy::perGroup)).orElse(1),
                         base.flatMap(Policy::trusted)));
-        terminal.print(CliJson.pretty(policy.toJson()));
+        String json = CliJson.pretty(policy.toJson());
+        if (addTo.isPresent()) {
+            Path file = addTo.get();
+            FileErrors.explain("cannot write " + file, () -> Files.writeString(file, json + "\n"));
+            terminal.show("changed " + file);
+        } else {
+            terminal.print(json);
+        }
         describe(policy, base);
         return 0;
+    }
+
+    /** The earlier keys stay for the votes that they have signed. */
+    private static Approver withNewKey(Approver approver, VoterKey current) {
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+        if (approver.keys().stream().anyMatch(key -> key.key().equals(current) && !key.hasEndedAt(now))) {
+            throw OperatorException.failure("the policy already has the current key of " + approver.name());
+        }
+        return OperatorException.check("", () -> {
+            List<Approver.Key> keys = new ArrayList<>();
+            for (Approver.Key key : approver.keys()) {
+                keys.add(key.hasEndedAt(now) ? key : new Approver.Key(key.key(), key.validFrom(), Optional.of(now)));
+            }
+            keys.add(new Approver.Key(current, Optional.empty(), Optional.empty()));
+            return new Approver(approver.name(), keys);
+        });
     }
 
     private static void requireChain(String option, Optional<ChainId> expected, ChainId actual) {
@@ -161,8 +198,13 @@ final class CreatePolicyCommand implements Callable<Integer> {
                 "", () -> new Approver(instance.instanceId(), RegisteredInstances.key(instance)));
     }
 
-    /** The group that has the approver's member, which is added if there is none. */
+    /** The group that has the approver, or else the approver's member. It is added if there is none. */
     private static List<Approver> groupOf(Approver approver, List<List<Approver>> groups) {
+        for (List<Approver> group : groups) {
+            if (group.stream().anyMatch(other -> other.name().equals(approver.name()))) {
+                return group;
+            }
+        }
         Optional<String> member = Names.member(approver.name());
         List<List<Approver>> own = groups.stream()
                 .filter(group -> group.stream()
@@ -184,12 +226,17 @@ final class CreatePolicyCommand implements Callable<Integer> {
         Terminal messages = terminal.messages();
         for (int i = 0; i < policy.groups().size(); i++) {
             for (Approver approver : policy.groups().get(i)) {
-                boolean isAdded =
-                        base.isPresent() && base.get().approver(approver.name()).isEmpty();
+                List<VoterKey> before = base.flatMap(old -> old.approver(approver.name())).stream()
+                        .flatMap(old -> old.keys().stream())
+                        .map(Approver.Key::key)
+                        .toList();
                 for (Approver.Key key : approver.keys()) {
+                    String remark =
+                            key.validUntil().map(end -> " (until " + end + ")").orElse("")
+                                    + (base.isPresent() && !before.contains(key.key()) ? " (new)" : "");
                     messages.printf(
                             "group %-3d %-24s %s%s",
-                            i + 1, approver.name(), key.key().fingerprint(), isAdded ? " (new)" : "");
+                            i + 1, approver.name(), key.key().fingerprint(), remark);
                 }
             }
         }

@@ -5,10 +5,11 @@ import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.LedgerQueries.SignedView;
 import io.quorate.modules.approvals.Request;
 import io.quorate.modules.decisions.SignedBallot;
+import io.quorate.protocol.types.BlockHeader;
 import java.util.Optional;
 
-/** A signed decision, as a verified receipt has it. */
-record ProvenRequest(DecisionView decision, SignedView signed) {
+/** A signed decision, as a verified receipt has it after a block. */
+record ProvenRequest(BlockHeader block, DecisionView decision, SignedView signed) {
     Request request() {
         return signed.request();
     }

@@ -5,6 +5,8 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Instance;
 import io.quorate.api.rpc.LedgerAnswers.Instances;
 import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.modules.approvals.VoterKey;
 import io.quorate.node.config.OperatorException;
@@ -17,8 +19,14 @@ final class RegisteredInstances {
 
     /** @throws OperatorException if there is no such instance */
     static Instance named(RpcClient client, String name) throws InterruptedException {
-        return RpcClient.required(client.call("system.get_state", Json.object().put("instanceId", name), State.class)
-                .instance());
+        Instance found =
+                RpcClient.required(client.call("system.get_state", Json.object().put("instanceId", name), State.class)
+                        .instance());
+        if (!Names.complete(Names.member(found.instanceId()), name).equals(found.instanceId())) {
+            throw OperatorException.failure("the node answered for " + Quoted.of(found.instanceId()) + " instead of "
+                    + name + ": try another node");
+        }
+        return found;
     }
 
     /** The instances that are not revoked, in the order of their names. */

@@ -27,6 +27,7 @@ import io.quorate.modules.approvals.Request;
 import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.decisions.Decision;
+import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
@@ -61,7 +62,7 @@ import picocli.CommandLine.Parameters;
 public final class RequestCommand extends ClientCommand<RequestCommand.Requested> {
     private static final Duration DEFAULT_VOTING_PERIOD = Duration.ofDays(7);
 
-    @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")
+    @Parameters(paramLabel = "TOPIC", description = "The request's topic: MEMBER/NAME, or NAME for your own member.")
     private String topic = "";
 
     @Mixin
@@ -126,7 +127,7 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
         CallerNamespace own = local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client);
         BlockTime now = When.now(client.typed("chain.head", QuorateClient::time));
         QuorumOperation.OpenDecision opening =
-                OperatorException.check("", () -> opening(own.completeTopic(topic), policy, artifacts, now));
+                OperatorException.check("", () -> opening(own.complete(topic), policy, artifacts, now));
 
         Optional<DecisionJson> earlier = find(client, opening.decision());
         if (earlier.isPresent()) {
@@ -182,7 +183,7 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
         });
     }
 
-    /** Link and times are not compared, because they differ each time that a job runs. */
+    /** Link and deadline are not compared, because they differ each time that a job runs, and nothing rests on them. */
     private static void requireReusable(DecisionJson earlier, QuorumOperation.OpenDecision opening, BlockTime now) {
         RequestJson wanted = RequestJson.of(opening.request().orElseThrow());
         RequestJson found = earlier.signed()
@@ -200,6 +201,19 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
                 .collect(Collectors.toSet());
         if (!electors.equals(Set.copyOf(opening.rules().electorate().instances()))) {
             throw taken(opening, "a request with other electors");
+        }
+        DecisionJson.RulesJson rules = earlier.opened().rules();
+        if (!(opening.rules().electorate() instanceof Electorate.Grouped asked)
+                || rules.required() != asked.required()
+                || !rules.perGroup().equals(Optional.of(asked.perGroup()))) {
+            throw taken(opening, "a request with other thresholds");
+        }
+        Optional<BlockTime> latestEnd = wanted.validUntilMillis();
+        if (latestEnd.isPresent()
+                && found.validUntilMillis()
+                        .filter(end -> !end.isAfter(latestEnd.get()))
+                        .isEmpty()) {
+            throw taken(opening, "a request that is valid for longer");
         }
         Decision.Status status = earlier.opened().status();
         if (status.isClosed() && status != Decision.Status.DECIDED) {

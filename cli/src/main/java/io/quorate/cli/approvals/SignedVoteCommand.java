@@ -45,6 +45,7 @@ abstract class SignedVoteCommand extends ClientCommand<DecisionJson> {
         VoterClient voter = options.voter(client);
         ProvenRequest proven = voter.read();
         Request request = proven.request();
+        voter.requireGenuineVotes(proven);
         requireMayVote(voter, proven);
         if (!request.allows(value())) {
             throw OperatorException.usage(
@@ -54,10 +55,13 @@ abstract class SignedVoteCommand extends ClientCommand<DecisionJson> {
         // A file that differs is a reason to reject.
         if (!value().equals(Request.REJECT)) {
             given.forEach(subject -> requireSubject(subject, request));
+            if (!options.asks() && !given.isEmpty()) {
+                requireAllCompared(request, given);
+            }
         }
         VoteStatement statement = OperatorException.check(
                 "", () -> VoteStatement.vote(voter.chain(), voter.topic(), request, voter.name(), value(), comment));
-        StatementSigner signer = options.signer(voter, terminal);
+        StatementSigner signer = options.signer(voter, Optional.empty(), terminal);
 
         DecisionText.print(proven.toJson(), subject -> comparison(subject, given), terminal.messages());
         options.confirm(
@@ -99,10 +103,8 @@ abstract class SignedVoteCommand extends ClientCommand<DecisionJson> {
         RequestSubject requested = request.subjects().stream()
                 .filter(subject -> subject.name().equals(given.name()))
                 .findFirst()
-                .orElseThrow(
-                        () -> OperatorException.failure(
-                                Quoted.of(given.name())
-                                        + " is not a subject of the request, so nothing was signed: quorate decision show lists their names"));
+                .orElseThrow(() -> OperatorException.failure(Quoted.of(given.name())
+                        + " is not a subject of the request, so nothing was signed: " + hint(given, request)));
         if (!requested.equals(given)) {
             throw OperatorException.failure("your " + Quoted.of(given.name()) + " has the digest sha256:"
                     + given.sha256().toHex()
@@ -111,12 +113,32 @@ abstract class SignedVoteCommand extends ClientCommand<DecisionJson> {
         }
     }
 
+    private static String hint(RequestSubject given, Request request) {
+        return request.subjects().stream()
+                .filter(subject -> subject.sha256().equals(given.sha256()))
+                .findFirst()
+                .map(subject ->
+                        "its digest is that of " + Quoted.whole(subject.name()) + ", so give your file that name")
+                .orElse("quorate decision show lists their names");
+    }
+
+    /** A script that compares its own build would not notice a subject that the opener has added. */
+    private static void requireAllCompared(Request request, List<RequestSubject> given) {
+        for (RequestSubject subject : request.subjects()) {
+            if (!given.contains(subject)) {
+                throw OperatorException.failure(
+                        "the request also has the subject " + Quoted.whole(subject.name())
+                                + ", so nothing was signed: compare it too with --file or --subject, or omit --yes and confirm it yourself");
+            }
+        }
+    }
+
     private static String comparison(RequestJson.SubjectJson requested, List<RequestSubject> given) {
         List<RequestSubject> named = given.stream()
                 .filter(subject -> subject.name().equals(requested.name()))
                 .toList();
         if (named.isEmpty()) {
-            return "NOT COMPARED with a file of yours (see --file)";
+            return "NOT COMPARED with anything of yours (see --file and --subject)";
         }
         return named.stream().allMatch(subject -> subject.sha256().equals(requested.sha256()))
                 ? "matches yours"

@@ -6,13 +6,18 @@ import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.DecisionText;
 import io.quorate.client.About;
 import io.quorate.client.AccessException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,20 +43,42 @@ record VoterClient(RpcClient client, ReceiptTrust trust, String name, String top
     }
 
     private ProvenRequest prove(QuorateClient node) throws RpcErrorException, IOException, InterruptedException {
-        DecisionView decision = ReceiptTrust.decision(
-                        trust.prove(node, new About.Decision(topic), "the decision " + Quoted.of(topic)))
+        Outcome.Proven proof = trust.prove(node, new About.Decision(topic), "the decision " + Quoted.of(topic));
+        requireRecent(proof.under());
+        DecisionView decision = ReceiptTrust.decision(proof)
                 .orElseThrow(() -> OperatorException.failure("there is no decision " + Quoted.of(topic)
                         + ": quorate decision list --waiting shows the full topics"));
         if (decision.pruned()) {
             throw OperatorException.failure(Quoted.of(topic) + " is closed, and its votes have been pruned");
         }
         return new ProvenRequest(
+                proof.under(),
                 decision,
                 decision.signed()
                         .orElseThrow(
                                 () -> OperatorException.failure(
                                         Quoted.of(topic)
                                                 + " is not a signed decision: it takes votes by quorate vote, which cannot be withdrawn")));
+    }
+
+    /** An old receipt could hide a rejection, or the voter's own vote. */
+    private static void requireRecent(BlockHeader block) {
+        if (System.currentTimeMillis() - block.time().millis() > ReceiptTrust.RECENT.toMillis()) {
+            throw OperatorException.failure("the node's receipt is of " + DecisionText.seconds(block.time())
+                    + ", which is too old to act on: try another node, or check this machine's clock");
+        }
+    }
+
+    /** A malicious quorum could otherwise lead an approver on with votes and comments that nobody has signed. */
+    void requireGenuineVotes(ProvenRequest proven) {
+        SignatureScheme scheme = SignatureSchemes.byId(trust.genesis().scheme()).orElseThrow();
+        for (SignedBallot ballot : proven.signed().ballots()) {
+            if (!ballot.signature().verifies(ballot.statement(topic, proven.request()), scheme)) {
+                throw OperatorException.failure(
+                        "the validators have certified a vote of " + ballot.voter()
+                                + " whose signature is invalid, so nothing was signed: tell your operator that the chain is compromised");
+            }
+        }
     }
 
     /** The parameters that all methods for votes and withdrawals have. */

@@ -69,6 +69,11 @@ final class VoterOptions {
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
 
+    /** Whether the command will ask a person before it signs. */
+    boolean asks() {
+        return !yes;
+    }
+
     String comment() {
         return OperatorException.check("--comment: ", () -> VoteStatement.requireComment(comment));
     }
@@ -80,13 +85,16 @@ final class VoterOptions {
                 ? instance
                 : CallerNamespace.ofNode(client).complete(instance);
         var unused = OperatorException.check("--instance: ", () -> Names.requireFull("an instance", name));
-        CallerNamespace own =
-                new CallerNamespace(Names.member(name), trust.genesis().development());
-        return new VoterClient(client, trust, name, own.completeTopic(topic));
+        return new VoterClient(client, trust, name, Names.complete(Names.member(name), topic));
     }
 
-    /** Loads the key, and checks that it is the one that the chain has for the voter. */
-    StatementSigner signer(VoterClient voter, Terminal terminal) throws InterruptedException {
+    /**
+     * Loads the key, and checks that it is the one that the chain has for the voter.
+     *
+     * @param keyOfVote for a withdrawal, the key that signed the vote, which is accepted even if it is revoked
+     */
+    StatementSigner signer(VoterClient voter, Optional<VoterKey> keyOfVote, Terminal terminal)
+            throws InterruptedException {
         if (sshKey.isPresent() == keyFile.isPresent()) {
             throw OperatorException.usage(
                     sshKey.isPresent()
@@ -98,6 +106,9 @@ final class VoterOptions {
                 : new StatementSigner.QuorateKey(
                         KeyFiles.load("--key-file", keyFile.orElseThrow(), passphraseFile, terminal));
         Optional<VoterKey> key = signer.publicKey();
+        if (keyOfVote.isPresent() && (key.isEmpty() || key.equals(keyOfVote))) {
+            return signer;
+        }
         Instance registered = RegisteredInstances.named(voter.client(), voter.name());
         if (registered.revoked()) {
             throw OperatorException.failure(

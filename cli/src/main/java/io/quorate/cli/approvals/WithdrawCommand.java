@@ -51,12 +51,17 @@ public final class WithdrawCommand extends ClientCommand<DecisionJson> {
         ProvenRequest proven = voter.read();
         String vote = "the vote of " + voter.name() + " on " + Quoted.whole(voter.topic());
         SignedBallot ballot = proven.ballot(voter.name())
-                .orElseThrow(() -> OperatorException.failure(voter.name() + " has not voted on "
-                        + Quoted.of(voter.topic()) + ", so there is nothing to withdraw"));
+                .orElseThrow(
+                        () -> OperatorException.failure(voter.name() + " has not voted on " + Quoted.of(voter.topic())
+                                + " as of block " + proven.block().height() + " ("
+                                + DecisionText.seconds(proven.block().time()) + "), so there is nothing to withdraw"));
         if (ballot.withdrawal().isPresent()) {
             throw OperatorException.failure(vote + " is already withdrawn");
         }
-        Optional<StatementSigner> signer = asOperator ? Optional.empty() : Optional.of(options.signer(voter, terminal));
+        Optional<StatementSigner> signer = asOperator
+                ? Optional.empty()
+                : Optional.of(
+                        options.signer(voter, Optional.of(ballot.signature().key()), terminal));
 
         DecisionText.print(proven.toJson(), terminal.messages());
         options.confirm((asOperator ? "As an operator, you withdraw " : "You withdraw ") + vote, terminal);

@@ -3,6 +3,7 @@ package io.quorate.cli.decisions;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Quoted;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         footer = {"", "Example:", "  quorate decision cancel release-1.4.0"})
 final class CancelCommand extends ClientCommand<Changed> {
-    @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")
+    @Parameters(paramLabel = "TOPIC", description = "The request's topic: MEMBER/NAME, or NAME for your own member.")
     private String topic = "";
 
     @Mixin
@@ -38,9 +39,12 @@ final class CancelCommand extends ClientCommand<Changed> {
     protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         Optional<SigningClient> local = signing.client(client, terminal);
         if (local.isEmpty()) {
-            return client.call("system.quorum.cancel", Json.object().put("decision", topic), Changed.class);
+            return client.call(
+                    "system.quorum.cancel",
+                    Json.object().put("decision", CallerNamespace.ofNode(client).complete(topic)),
+                    Changed.class);
         }
-        String full = local.get().namespace().completeTopic(topic);
+        String full = local.get().namespace().complete(topic);
         return local.get()
                 .answer(
                         full,

@@ -23,6 +23,7 @@ final class DecisionFeed {
     private final boolean readsAll;
 
     private Set<Row> seen = Set.of();
+    private List<String> skippedOpeners = List.of();
 
     private record Row(String topic, Optional<String> waitingFor) {
         static Row of(ListedDecision decision) {
@@ -60,6 +61,11 @@ final class DecisionFeed {
         return added;
     }
 
+    /** The members of whose waiting requests the last successful call has read only some. */
+    List<String> skippedOpeners() {
+        return skippedOpeners;
+    }
+
     private boolean isNew(ListedDecision decision) {
         return !seen.contains(Row.of(decision));
     }
@@ -71,11 +77,14 @@ final class DecisionFeed {
     private List<ListedDecision> read(Predicate<List<ListedDecision>> isEnough)
             throws RpcErrorException, IOException, InterruptedException {
         List<ListedDecision> found = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
         ObjectNode parameters = filters.deepCopy();
         while (true) {
             DecisionList page = client.tryCall("system.quorum.list", parameters, DecisionList.class);
             found.addAll(page.decisions());
+            skipped.addAll(page.skippedOpeners());
             if (page.next().isEmpty() || isEnough.test(found)) {
+                skippedOpeners = skipped;
                 return found;
             }
             parameters.put("after", page.next().get());

@@ -61,9 +61,6 @@ public final class GateCommand implements Callable<Integer> {
     static final int FAILED = 4;
     private static final Duration FINAL_POLL_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Well above the longest interval between blocks, which is a minute. */
-    private static final Duration DEFAULT_MAX_AGE = Duration.ofMinutes(5);
-
     private final Terminal terminal;
 
     @Parameters(paramLabel = "TOPIC", description = "The decision's full topic.")
@@ -135,7 +132,8 @@ public final class GateCommand implements Callable<Integer> {
             throw OperatorException.usage("--policy requires --chain: without the genesis nothing can be verified");
         }
         // Otherwise the node would choose whose topic is meant.
-        if (given.filter(trust -> !trust.genesis().development()).isPresent()
+        if (given.filter(trust -> policyFile.isGiven() || !trust.genesis().development())
+                        .isPresent()
                 && Names.member(topic).isEmpty()) {
             throw OperatorException.usage("gate: " + Quoted.of(topic) + " is not a full topic: write MEMBER/NAME");
         }
@@ -151,7 +149,7 @@ public final class GateCommand implements Callable<Integer> {
 
     private int awaitApproval(Policy policy, Genesis genesis, Optional<Duration> limit) throws InterruptedException {
         ApprovalWatch watch = new ApprovalWatch(
-                PolicyOption.verifier(policy, genesis), expectation.read(topic, Optional.of(DEFAULT_MAX_AGE)));
+                PolicyOption.verifier(policy, genesis), expectation.read(topic, Optional.of(ReceiptTrust.RECENT)));
         Optional<ReceiptTrust> trust = Optional.of(new ReceiptTrust(genesis, policy.trusted()));
         DecisionWait.Outcome outcome =
                 await(new DecisionProbe(client(limit), topic, true, trust, Optional.of(watch::pending)), limit);

@@ -18,9 +18,11 @@ import io.quorate.node.config.OperatorException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -46,6 +48,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
     private static final String METHOD = "system.quorum.list";
 
     private final Terminal terminal;
+    private final Set<String> reportedOpeners = new HashSet<>();
 
     @Option(
             names = "--waiting",
@@ -81,7 +84,8 @@ final class ListDecisionsCommand implements Callable<Integer> {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "50",
-            description = "List at most N decisions. Default: ${DEFAULT-VALUE}. It does not limit what --follow adds.")
+            description =
+                    "List at most N decisions; of waiting ones, about N for each member that opened them. Default: ${DEFAULT-VALUE}.")
     private int limit;
 
     @Option(
@@ -109,13 +113,16 @@ final class ListDecisionsCommand implements Callable<Integer> {
         }
         RpcClient client = node.client();
         DecisionFeed feed = new DecisionFeed(client, filters(client));
+        // A limit on the whole list of waiting requests would let one member's flood hide those of the others.
+        long most = isForWaiting() ? Integer.MAX_VALUE : limit;
         List<ListedDecision> found =
-                client.typed(METHOD, unused -> follow ? feed.begin(limit + 1L) : feed.first(limit + 1L));
-        found.stream().limit(limit).forEach(this::print);
-        if (found.size() > limit) {
+                client.typed(METHOD, unused -> follow ? feed.begin(most + 1) : feed.first(most + 1));
+        found.stream().limit(most).forEach(this::print);
+        reportSkipped(feed);
+        if (found.size() > most) {
             terminal.err().println("more decisions match: raise --limit");
         } else if (found.isEmpty()) {
-            terminal.err().println(waiting || waitingFor.isPresent() ? "no request is waiting" : "no decision matches");
+            terminal.err().println(isForWaiting() ? "no request is waiting" : "no decision matches");
         }
         if (follow) {
             follow(feed, client);
@@ -123,11 +130,25 @@ final class ListDecisionsCommand implements Callable<Integer> {
         return 0;
     }
 
+    private boolean isForWaiting() {
+        return waiting || waitingFor.isPresent();
+    }
+
+    private void reportSkipped(DecisionFeed feed) {
+        feed.skippedOpeners().stream()
+                .filter(reportedOpeners::add)
+                .forEach(opener ->
+                        terminal.messages().show("more requests of member " + opener + " are waiting: raise --limit"));
+    }
+
     private ObjectNode filters(RpcClient client) throws InterruptedException {
         ObjectNode filters = Json.object();
         waitingFor.ifPresent(voter -> filters.put("waitingFor", voter));
         if (waiting) {
             filters.put("waitingFor", caller(client));
+        }
+        if (isForWaiting()) {
+            filters.put("perOpener", limit);
         }
         if (status != null) {
             filters.put("status", status.name());
@@ -160,6 +181,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
             String problem = "";
             try {
                 feed.poll().forEach(this::print);
+                reportSkipped(feed);
             } catch (RpcErrorException e) {
                 problem = RpcClient.describe(e);
             } catch (IOException e) {
@@ -183,7 +205,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
         DecisionJson.Line line = decision.line();
         List<String> details = new ArrayList<>();
         line.result().ifPresent(result -> details.add("result " + Quoted.of(result)));
-        details.add(line.voteCount() + " of " + line.totalInstances() + " voted");
+        details.add(decision.ballotCount() + " of " + line.totalInstances() + " voted");
         decision.waitingFor().ifPresent(voter -> details.add("waits for " + voter));
         if (!line.status().isClosed()) {
             decision.deadlineMillis().ifPresent(end -> details.add("until " + DecisionText.seconds(end)));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Revoked;
 import io.quorate.chain.module.InstanceKey;
+import io.quorate.chain.module.Names;
 import io.quorate.cli.options.SshKeyFiles;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  quorate instance revoke sensor-1",
             "  quorate instance revoke ann --stolen",
-            "  quorate instance revoke ann --stolen --earlier-key old.pub"
+            "  quorate instance revoke ann --stolen-key old.pub"
         })
 final class RevokeCommand extends ClientCommand<Revoked> {
     @Parameters(paramLabel = "INSTANCE", description = "MEMBER/NAME, or NAME for the node's member.")
@@ -43,11 +44,11 @@ final class RevokeCommand extends ClientCommand<Revoked> {
     private boolean stolen;
 
     @Option(
-            names = "--earlier-key",
+            names = "--stolen-key",
             paramLabel = "FILE.pub|ADDRESS",
             description =
-                    "With --stolen: the stolen key is this one, which the instance had before. Its current key stays active.")
-    private Optional<String> earlierKey = Optional.empty();
+                    "Like --stolen, for an instance that has had several keys: this one was stolen. If it is not the current key, that stays active.")
+    private Optional<String> stolenKey = Optional.empty();
 
     RevokeCommand(Terminal terminal) {
         super(terminal);
@@ -55,12 +56,10 @@ final class RevokeCommand extends ClientCommand<Revoked> {
 
     @Override
     protected Revoked execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        if (earlierKey.isPresent() && !stolen) {
-            throw OperatorException.usage("--earlier-key requires --stolen");
-        }
+        stolen |= stolenKey.isPresent();
         ObjectNode parameters = Json.object().put("instanceId", instance).put("stolen", stolen);
-        if (earlierKey.isPresent()) {
-            parameters.put("publicKey", address(earlierKey.get(), client).toHex());
+        if (stolenKey.isPresent()) {
+            parameters.put("publicKey", address(stolenKey.get(), client).toHex());
         }
         return client.call("system.revoke", parameters, Revoked.class);
     }
@@ -68,15 +67,17 @@ final class RevokeCommand extends ClientCommand<Revoked> {
     private PublicKey address(String key, RpcClient client) throws InterruptedException {
         if (key.matches("([0-9a-fA-F]{2}){32,}")) {
             return OperatorException.check(
-                    "--earlier-key: ", () -> PublicKey.fromHex(key).address());
+                    "--stolen-key: ", () -> PublicKey.fromHex(key).address());
         }
-        SshPublicKey ssh = SshKeyFiles.read("--earlier-key", Path.of(key));
-        return InstanceKey.addressOf(CallerNamespace.ofNode(client).complete(instance), ssh);
+        SshPublicKey ssh = SshKeyFiles.read("--stolen-key", Path.of(key));
+        String name = CallerNamespace.ofNode(client).complete(instance);
+        return InstanceKey.addressOf(Names.member(name).orElse(""), ssh);
     }
 
     @Override
     protected void show(Revoked answer, Terminal terminal) {
-        terminal.show("revoked " + (earlierKey.isPresent() ? "that key of " : "") + answer.instanceId() + " in block "
-                + answer.height() + (stolen ? ", as stolen: the votes that the key has signed are withdrawn" : ""));
+        terminal.show("revoked " + answer.instanceId() + " in block " + answer.height()
+                + answer.fingerprint().map(key -> " (key " + key + ")").orElse("")
+                + (stolen ? ", as stolen: the votes that the key has signed are withdrawn" : ""));
     }
 }

@@ -105,6 +105,7 @@ final class Devnet implements AutoCloseable {
             terminal.print(
                     "Port " + FIRST_RPC_PORT + " is in use: pass --rpc to commands, or they reach another process.");
         }
+        terminal.print("Commands that verify need --chain " + chain);
         VotingPower power = new VotingPower((long) count * DevelopmentMembers.STAKE);
         long byzantineFaults = power.toleratedByzantine().units() / DevelopmentMembers.STAKE;
         long crashFaults = (power.units() - power.leastQuorum().units()) / DevelopmentMembers.STAKE;
@@ -169,7 +170,7 @@ final class Devnet implements AutoCloseable {
                             + " --base-path");
         }
         FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
-        terminal.print("  genesis   " + file);
+
         return file.toString();
     }
 

@@ -32,7 +32,12 @@ public final class PolicyOption {
 
     /** Reads the policy in the file that an option names. */
     public static Policy read(String option, Path path) {
-        return OperatorException.check(option + " " + path + ": ", () -> Policy.parse(bytes(option, path)));
+        byte[] content = bytes(option, path);
+        if (content.length == 0) {
+            throw OperatorException.usage(
+                    option + " " + path + ": the file is empty: write it with quorate policy create");
+        }
+        return OperatorException.check(option + " " + path + ": ", () -> Policy.parse(content));
     }
 
     /** The same, with the block of {@code --trusted} if that was given. */

@@ -7,15 +7,20 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.modules.LedgerQueries.DecisionView;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Fetches a node's receipts, and verifies them from genesis or a trusted block. */
 public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
+    /** How old a receipt may be to stand for the present. The longest interval between blocks is a minute. */
+    public static final Duration RECENT = Duration.ofMinutes(5);
+
     /** Asks for a receipt that begins at the trusted block. */
     public Receipt fetch(QuorateClient node, About about) throws RpcErrorException, IOException, InterruptedException {
         return node.receipt(about, trusted.map(Pin::height));
@@ -30,7 +35,10 @@ public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt, trusted);
         if (outcome instanceof Outcome.Unproven refused) {
             throw OperatorException.failure("the node's receipt for " + what + " failed verification at check "
-                    + refused.check().id() + ": " + refused.reason());
+                    + refused.check().id() + ": " + refused.reason()
+                    + (refused.check() == Check.CHAIN
+                            ? "; check that --chain names the genesis of this node's network"
+                            : ""));
         }
         return (Outcome.Proven) outcome;
     }

@@ -38,7 +38,7 @@ record SignedDecisionText(DecisionJson decision, SignedJson signed, Terminal ter
                 "valid",
                 request.validUntilMillis()
                         .map(end -> "until " + DecisionText.seconds(end))
-                        .orElse("without end"));
+                        .orElse("without an end"));
         line("electorate", DecisionText.electorate(decision, opened.rules()));
         line("quorum", DecisionText.quorum(opened.rules()));
         signed.ballots().forEach(this::print);

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,53 @@ class ApprovalCommandsTest {
 
     private static void assertNoVotes(String topic) {
         assertThat(alice.output("decision show " + topic)).contains("missing    alice/amy, alice/ann, bob/ben");
+    }
+
+    @Test
+    void aScriptThatComparesItsOwnFileDoesNotApproveAnAddedSubject() {
+        alice.output("request padded" + RELEASE + " --subject installer.sh=sha256:" + DIGEST);
+
+        assertThat(ann.error("approve padded --file DIR/app.tar.gz --yes"))
+                .contains("also has the subject \"installer.sh\"");
+
+        assertNoVotes("padded");
+        assertThat(ann.run("approve padded --file DIR/app.tar.gz", "y\n").status())
+                .isZero();
+    }
+
+    @Test
+    void aRequestThatIsValidForLongerThanAskedIsNotAdopted() {
+        alice.output("request squatted" + RELEASE);
+
+        assertThat(alice.error("request squatted" + RELEASE + " --valid-until 1d"))
+                .contains("valid for longer");
+    }
+
+    @Test
+    void oneMembersFloodDoesNotHideTheRequestsOfAnother() throws Exception {
+        Person bea = new Person(cluster, "bob", directory).withKey("bea", "ed25519");
+        Files.writeString(directory.resolve("bea.json"), everywhere(bea, "policy create --instances bea"));
+        for (String topic : List.of("flood-1", "flood-2", "flood-3")) {
+            everywhere(alice, "request " + topic + " --policy DIR/bea.json --description junk");
+        }
+        new Person(cluster, "bob", directory).output("request urgent --policy DIR/bea.json --description real");
+
+        CommandResult list = bea.succeed("decision list --waiting --limit 2");
+
+        assertThat(list.out()).contains("alice/flood-2", "bob/urgent").doesNotContain("flood-3");
+        assertThat(list.err()).contains("more requests of member alice");
+    }
+
+    @Test
+    void anApproverWhoseKeyWasRevokedCanStillWithdrawAtAnotherMembersNode() throws Exception {
+        Person joe = new Person(cluster, "alice", directory).withKey("joe", "ed25519");
+        Files.writeString(directory.resolve("joe.json"), alice.output("policy create --instances joe"));
+        alice.output("request locked --policy DIR/joe.json --description release");
+        joe.output("approve locked --yes");
+        everywhere(alice, "instance revoke joe");
+
+        assertThat(ben.output("withdraw alice/locked --instance alice/joe --key-file DIR/keystore/joe.json --yes"))
+                .startsWith("withdrew");
     }
 
     @Test
@@ -232,9 +280,9 @@ class ApprovalCommandsTest {
     @Test
     void anApproverJoinsAPolicyAndAReplacedOrStolenKeyIsNoticed() throws IOException {
         Person eve = new Person(cluster, "alice", directory).withKey("eve", "ed25519");
-        CommandResult created = alice.succeed("policy create --add-to DIR/policy.json --instances eve");
-        Policy policy =
-                Policy.parse(Files.readAllBytes(Files.writeString(directory.resolve("eve.json"), created.out())));
+        Path file = Files.copy(directory.resolve("policy.json"), directory.resolve("eve.json"));
+        CommandResult created = alice.succeed("policy create --add-to DIR/eve.json --instances eve");
+        Policy policy = Policy.parse(Files.readAllBytes(file));
         assertThat(policy.groups().get(0))
                 .extracting(Approver::name)
                 .containsExactly("alice/ann", "alice/amy", "alice/eve");
@@ -249,12 +297,21 @@ class ApprovalCommandsTest {
                 .at("/decision/votes/0/key")
                 .asText();
         alice.output("instance register eve --new-key");
-        alice.output("instance revoke eve --stolen --earlier-key " + address);
+        alice.output("instance revoke eve --stolen-key " + address);
 
         assertThat(alice.output("decision show theft")).contains("revoked as stolen");
         assertThat(alice.succeed("request after-theft --policy DIR/eve.json --description x")
                         .err())
                 .startsWith("warning: the policy will not count the vote of alice/eve");
+
+        assertThat(alice.succeed("policy create --add-to DIR/eve.json --instances eve")
+                        .err())
+                .containsSubsequence(fingerprint + " (until ", " (new)");
+        assertThat(alice.succeed("request after-repair --policy DIR/eve.json --description x")
+                        .err())
+                .isEmpty();
+        assertThat(alice.error("policy create --add-to DIR/eve.json --instances eve"))
+                .contains("already has");
     }
 
     @Test
@@ -326,7 +383,8 @@ class ApprovalCommandsTest {
             Person pia = new Person(chain, "alice", own)
                     .withKey("pia", chain.genesis().scheme());
             Files.writeString(own.resolve("policy.json"), pia.output("policy create --instances pia"));
-            pia.output("request quantum --policy DIR/policy.json --subject image@sha256:" + DIGEST);
+            new Person(chain, "alice", own)
+                    .output("request quantum --policy DIR/policy.json --subject image@sha256:" + DIGEST);
 
             assertThat(pia.output("approve quantum --yes")).contains("DECIDED: \"approve\"");
             assertThat(pia.output("withdraw quantum --yes")).startsWith("withdrew");

@@ -163,7 +163,7 @@ class SshApprovalsTest {
         operator.output("instance register sam --new-key --ssh-key DIR/sam-new.pub");
         operator.output("instance register ci");
 
-        operator.output("instance revoke sam --stolen --earlier-key DIR/sam.pub");
+        operator.output("instance revoke sam --stolen-key DIR/sam.pub");
 
         assertThat(operator.output("decision show sam")).contains("revoked as stolen");
         CommandResult policy = operator.succeed("policy create");

@@ -123,7 +123,7 @@ class VectorsTest {
         for (JsonNode vector : Vectors.cases("ssh-keys")) {
             if (vector.has("address")) {
                 SshPublicKey key = SshPublicKey.decode(Vectors.bytes(vector, "key"));
-                assertMember(vector, "address", InstanceKey.addressOf(Vectors.text(vector, "instance"), key));
+                assertMember(vector, "address", InstanceKey.addressOf(Vectors.text(vector, "member"), key));
             }
         }
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 /** Checks texts that an approver must be able to read as they are (approvals.md, Plain text). */
 final class PlainText {
     /**
-     * The first and last code point of each refused range: controls, line separators, bidirectional controls and
+     * The first and last code point of each refused range, in ascending order: controls, line separators, bidirectional controls and
      * invisible characters. Java's character classes would not do, because they change with the version of Unicode.
      */
     private static final int[][] REFUSED = {
@@ -48,20 +48,24 @@ final class PlainText {
         }
     }
 
+    /** A plain loop, because execution checks every text that it reads, and pays only for its bytes. */
     private static void requireAllowed(String what, String text) {
-        text.codePoints().filter(PlainText::isRefused).findFirst().ifPresent(character -> {
-            throw new IllegalArgumentException(String.format(
-                    Locale.ROOT,
-                    "%s may not contain control, bidirectional or invisible characters: remove U+%04X",
-                    what,
-                    character));
-        });
+        for (int at = 0; at < text.length(); at++) {
+            int character = text.codePointAt(at);
+            if (isRefused(character)) {
+                throw new IllegalArgumentException(String.format(
+                        Locale.ROOT,
+                        "%s may not contain control, bidirectional or invisible characters: remove U+%04X",
+                        what,
+                        character));
+            }
+        }
     }
 
     private static boolean isRefused(int character) {
         for (int[] range : REFUSED) {
-            if (character >= range[0] && character <= range[1]) {
-                return true;
+            if (character <= range[1]) {
+                return character >= range[0];
             }
         }
         return false;

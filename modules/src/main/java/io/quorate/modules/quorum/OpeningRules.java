@@ -144,7 +144,10 @@ final class OpeningRules {
         if (from.get().isAfter(now)) {
             throw QuorumFailures.VOTES_RETAINED.reject(from.get().millis());
         }
-        SignedDecisions.request(context, decision).ifPresent(request -> checkNoLongerValid(request, now));
+        if (decision.result(now).isPresent()) {
+            // approvals.md, Requests: a decision without a result can never be an approval
+            SignedDecisions.request(context, decision).ifPresent(request -> checkNoLongerValid(request, now));
+        }
         Decision closed = decision;
         if (decision.closing().isEmpty()) {
             // The deadline has passed, but no block has closed the decision yet.

@@ -81,7 +81,8 @@ public sealed interface QuorumOperation extends Operation {
      * Withdraws a vote in a signed decision, for good.
      *
      * @param comment the empty string if there is none
-     * @param signature of the withdrawal's {@link VoteStatement}, by the instance's active key; with it, any member may send
+     * @param signature of the withdrawal's {@link VoteStatement}, by the key that signed the vote or by the
+     *     instance's active key; with it, any member may send
      *     the call. Without it, only an operator key of the voter's member may
      */
     record WithdrawVote(String instanceId, String decision, String comment, Optional<VoteSignature> signature)

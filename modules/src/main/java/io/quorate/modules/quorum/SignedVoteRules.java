@@ -9,10 +9,12 @@ import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.DecisionWriter;
+import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.modules.decisions.SignedDecisionWriter;
 import io.quorate.modules.decisions.SignedDecisions;
+import io.quorate.modules.proto.QuorumProto;
 import java.util.Optional;
 
 /**
@@ -67,7 +69,11 @@ final class SignedVoteRules {
         String voter = withdrawal.instanceId();
         Optional<VoteSignature> signature = withdrawal.signature();
         if (signature.isPresent()) {
-            var unused = requireActiveKey(context, voter, signature.get());
+            // Neither the voter's member, by revoking the key, nor a quorum, by expelling that member, can lock a vote
+            // in.
+            if (!isByKeyOfVote(context, withdrawal, signature.get())) {
+                var unused = requireActiveKey(context, voter, signature.get());
+            }
         } else {
             String member = InstanceRules.registered(context, voter).member();
             if (!context.isOperator() || !context.member().equals(member)) {
@@ -75,7 +81,9 @@ final class SignedVoteRules {
             }
         }
         Decision decision = signedDecision(context, withdrawal.decision());
-        Request request = request(context, decision);
+        if (decision.pruned()) {
+            throw QuorumFailures.ALREADY_PRUNED.reject();
+        }
         SignedBallot ballot = SignedDecisions.ballot(context, decision, voter, context.time())
                 .orElseThrow(() -> QuorumFailures.NO_VOTE.reject(voter));
         if (ballot.withdrawal().isPresent()) {
@@ -84,7 +92,8 @@ final class SignedVoteRules {
         if (signature.isPresent()) {
             requireSigned(
                     context,
-                    VoteStatement.withdrawal(context.chain(), decision.topic(), request, voter, withdrawal.comment()),
+                    VoteStatement.withdrawal(
+                            context.chain(), decision.topic(), request(context, decision), voter, withdrawal.comment()),
                     signature.get());
         }
 
@@ -98,6 +107,17 @@ final class SignedVoteRules {
         Decision after =
                 settle(context, decision, QuorumEvents.VOTE_WITHDRAWN, "instanceId", voter, "cause", cause.name());
         return new QuorumResult.Withdrawn(after.topic(), after.voteCount(), after.status(context.time()));
+    }
+
+    private static boolean isByKeyOfVote(
+            CallContext context, QuorumOperation.WithdrawVote withdrawal, VoteSignature signature) {
+        return Decisions.find(context, withdrawal.decision())
+                .flatMap(decision -> Decisions.ballot(context, decision, withdrawal.instanceId()))
+                .filter(QuorumProto.Ballot::hasSigned)
+                .filter(ballot -> VoteSignature.of(ballot.getSigned().getSignature())
+                        .key()
+                        .equals(signature.key()))
+                .isPresent();
     }
 
     /** Emits the event of a change, and stores the decision. An open one is counted again, which may close it. */

@@ -27,7 +27,7 @@ export function showRequest(decision, now) {
   showLink(byId('request-link'), request.link ?? '');
   setText(byId('request-opened'), `${time(decision.openedTimeMillis)} by ${decision.openerMember}`);
   setText(byId('request-deadline'), deadlineMillis === undefined ? 'none' : deadline(deadlineMillis, now));
-  setText(byId('request-validity'), request.validUntilMillis === undefined ? 'no end' : deadline(request.validUntilMillis, now));
+  setText(byId('request-validity'), request.validUntilMillis === undefined ? 'without an end' : deadline(request.validUntilMillis, now));
   setText(byId('request-rule'), rule(decision.rules));
   showSubjects(request.subjects);
   showVotes(decision);

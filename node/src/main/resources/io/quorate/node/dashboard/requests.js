@@ -7,6 +7,8 @@ import { SigningForm } from './signing.js';
 
 const LIST = '#requests';
 const PAGE = 24;
+// So that one member's flood of requests leaves room for those of the others.
+const PER_OPENER = 12;
 // One call examines a bounded number of decisions, most of which may not be signed.
 const CALLS_PER_PAGE = 4;
 const STALE = { consistency: 'stale' };
@@ -53,7 +55,7 @@ export class Requests {
     const { page, topic } = route();
     const { member } = await this.#connection.call('system.identity');
     const [waiting, latest, found] = await Promise.all([
-      member === undefined ? { lines: [], more: false } : this.#list({ waitingFor: member }, this.#pages.waiting),
+      member === undefined ? { lines: [], more: false } : this.#list({ waitingFor: member, perOpener: PER_OPENER * this.#pages.waiting }, this.#pages.waiting),
       page === 'requests' ? this.#list({ signed: true }, this.#pages.latest) : undefined,
       page === 'request' ? this.#find(topic) : undefined,
     ]);
@@ -74,17 +76,19 @@ export class Requests {
     const lines = new Map();
     let after;
     let now;
+    let skipped = false;
     for (let calls = 0; calls < pages * CALLS_PER_PAGE && lines.size < pages * PAGE; calls++) {
-      const { decisions, next, asOf } = await this.#connection.call('system.quorum.list', { ...filter, after, limit: PAGE, ...STALE });
+      const { decisions, skippedOpeners, next, asOf } = await this.#connection.call('system.quorum.list', { ...filter, after, limit: Math.min(100, pages * PAGE), ...STALE });
       for (const line of decisions) {
         if (!lines.has(line.topic)) lines.set(line.topic, { ...line, voters: [] });
         if (line.waitingFor !== undefined) lines.get(line.topic).voters.push(line.waitingFor);
       }
       now = asOf.timeMillis;
       after = next;
+      skipped ||= skippedOpeners.length > 0;
       if (next === undefined) break;
     }
-    return { lines: [...lines.values()], more: after !== undefined, now };
+    return { lines: [...lines.values()], more: skipped || after !== undefined, now };
   }
 
   /** The signed decision with this topic, or the `problem` why there is none to show. */
@@ -143,7 +147,7 @@ function fillCard(item, line, now) {
   quote(summary, line.title ?? '', '');
   setText(rules, [
     `opened by ${line.openerMember}`,
-    `${count(line.voteCount, 'vote', 'votes')} of ${whole(line.totalInstances)}`,
+    `${whole(line.ballotCount)} of ${whole(line.totalInstances)} have voted`,
     ...(line.status === 'OPEN' && line.deadlineMillis !== undefined ? [`deadline ${deadline(line.deadlineMillis, now)}`] : []),
   ].join(' · '));
   setText(asked, line.voters.length === 0 ? '' : `Waits for ${line.voters.join(', ')}`);

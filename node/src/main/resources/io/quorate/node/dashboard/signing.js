@@ -81,14 +81,18 @@ export class SigningForm {
         this.#connection.call('system.get_state', { instanceId: draft.instanceId }),
       ]);
       if (draft !== this.#draft) return;
-      if (instance.revoked || !instance.ssh) {
+      // The key that signed a vote can always withdraw it.
+      const revokedVote = instance.revoked && action === WITHDRAW
+        ? this.#decision.signed.ballots.find(({ instanceId }) => instanceId === draft.instanceId)
+        : undefined;
+      if ((instance.revoked && revokedVote === undefined) || !instance.ssh) {
         setText(byId('choice-error'), instance.revoked
           ? 'Your key is revoked: ask your operator to register a new one.'
           : 'Your key is not an SSH key: use quorate approve, quorate reject or quorate withdraw.');
         return;
       }
       byId('statement').replaceChildren(...statement.match(/[^\n]*\n/g).map((line) => html('span', {}, line)));
-      setText(byId('fingerprint'), instance.fingerprint);
+      setText(byId('fingerprint'), (revokedVote ?? instance).fingerprint);
       byId('download').href = URL.createObjectURL(new Blob([statement], { type: 'text/plain;charset=utf-8' }));
       setText(byId('send'), `Send the ${noun(draft)}`);
       this.#signing.hidden = false;
@@ -106,7 +110,7 @@ export class SigningForm {
       await this.#connection.call(method, { ...draft, signature: byId('signature').value });
       if (draft === this.#draft) {
         this.#reset();
-        setText(byId('sent'), `The ${noun(draft)} of ${draft.instanceId} is final.`);
+        setText(byId('sent'), `The ${noun(draft)} of ${draft.instanceId} is recorded.`);
         byId('sent').focus();
       }
       this.#handlers.onSent();

@@ -15,6 +15,8 @@ final class CommonFields {
             "the decision's topic: MEMBER/NAME, or NAME for this node's member (on a development chain, NAME is shared by all members); 1 to 128 characters in all";
     static final String VALUE = "what the instance votes for: 1 to 4096 bytes of UTF-8";
 
+    static final String AFTER = "the value of next in the previous answer, to continue from there";
+
     private CommonFields() {}
 
     /** Completes the instance and checks it alone, so that the error of an invalid operation names the right parameter. */

@@ -13,9 +13,11 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshPublicKey;
+import io.quorate.modules.approvals.VoterKey;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
@@ -24,6 +26,7 @@ import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.RejectionCode;
 import java.util.List;
@@ -71,8 +74,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     /** Registers an instance with an SSH key, unless the chain has it with that key. */
     CompletableFuture<RpcAnswer<Registered>> register(String name, SshPublicKey key, boolean newKey, Caller caller)
             throws RpcException {
-        var unused = operatorsMember(name);
-        PublicKey address = InstanceKey.addressOf(name, key);
+        PublicKey address = InstanceKey.addressOf(operatorsMember(name).getName(), key);
         Optional<MemberInstance> known = MemberInstance.find(node.blocks().state(), name);
         if (known.isPresent() && !newKey) {
             requireSame(name, known.get(), Optional.of(address), Optional.empty());
@@ -93,9 +95,17 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                 (state, asOf) -> new Registered(true, name, known.key(), Optional.empty(), Optional.empty()));
     }
 
-    CompletableFuture<RpcAnswer<Revoked>> revoke(String name, Operation revocation) throws RpcException {
+    /** @param named the key that the revocation names, if it is not for the instance's latest key */
+    CompletableFuture<RpcAnswer<Revoked>> revoke(String name, Optional<PublicKey> named, Operation revocation)
+            throws RpcException {
         var unused = operatorsMember(name);
-        return calls.send(keys.operator(), revocation, done -> new Revoked(name, done.height(), done.id()));
+        ReadableState state = node.blocks().state();
+        Optional<String> fingerprint = named.or(
+                        () -> MemberInstance.find(state, name).map(MemberInstance::key))
+                .flatMap(key -> InstanceKey.find(new TableReader(state), key.address()))
+                .map(key -> VoterKey.of(key).fingerprint());
+        return calls.send(
+                keys.operator(), revocation, done -> new Revoked(name, fingerprint, done.height(), done.id()));
     }
 
     /** Refuses what the chain would refuse, before a key file is created for it. */
@@ -114,7 +124,8 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         if (!operator.owns(name)) {
             throw RegisterMethods.refused(
                     MemberFailures.FOREIGN_NAME.code(),
-                    "instance \"" + name + "\" is not in the namespace of this node's member, " + member.getName());
+                    "instance \"" + name + "\" is not in the namespace of this node's member, " + member.getName()
+                            + ": use a node of its own member");
         }
         return member;
     }

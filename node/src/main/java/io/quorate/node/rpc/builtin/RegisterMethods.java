@@ -87,17 +87,17 @@ final class RegisterMethods {
             @Doc(
                             "true also withdraws all votes that the key has signed in signed decisions; the key may be revoked already")
                     Optional<Boolean> stolen,
-            @Doc("with stolen: the address of an earlier key of the instance, instead of its latest")
+            @Doc("with stolen: the key or its address; required if the instance has had several keys")
                     Optional<PublicKey> publicKey)
             throws RpcException {
         String name = CommonFields.instance(names, instanceId);
         if (stolen.orElse(false)) {
-            return members.revoke(name, InstanceKeyRules.revokeAsStolen(name, publicKey));
+            return members.revoke(name, publicKey, InstanceKeyRules.revokeAsStolen(name, publicKey));
         }
         if (publicKey.isPresent()) {
             throw Arguments.invalid("publicKey", "requires stolen");
         }
-        return members.revoke(name, InstanceKeyRules.revoke(name));
+        return members.revoke(name, publicKey, InstanceKeyRules.revoke(name));
     }
 
     static void requireRunning(NodeService node) throws RpcException {

@@ -12,6 +12,7 @@ import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.RejectionCode;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +65,16 @@ final class StatementRelay {
                                     + " on this decision: wait a moment, then look at the decision")
                     .with("code", RejectionCode.TOO_MANY_PENDING.name())));
         }
-        return calls.send(operator, operation, done -> done).whenComplete((answer, fault) -> underWay.remove(ballot));
+        CompletableFuture<RpcAnswer<Executed>> answer;
+        // The previous statement may have become final between the first trial and now.
+        try (StateSnapshot state = node.blocks().snapshot()) {
+            calls.requireSuccess(state, operator, operation);
+            answer = calls.send(operator, operation, done -> done);
+        } catch (RpcException e) {
+            answer = CompletableFuture.completedFuture(new RpcAnswer.Failure<>(e.error()));
+        } catch (RuntimeException e) {
+            answer = CompletableFuture.failedFuture(e);
+        }
+        return answer.whenComplete((done, fault) -> underWay.remove(ballot));
     }
 }

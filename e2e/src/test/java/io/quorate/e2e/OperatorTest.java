@@ -17,7 +17,8 @@ class OperatorTest {
     void onlyCommandsOfTheNodesUserFindTheOperatorsToken(@TempDir Path directory, @TempDir Path elsewhere)
             throws Exception {
         Shell shell = Shell.in(directory);
-        try (Machine machine = Machine.testnet(directory, 1, "").get(0)) {
+        try (Machine machine =
+                Machine.testnet(directory, 1, " --block-interval 1s").get(0)) {
             machine.follow("sed -i '/^owner = /d' node.toml");
             machine.start(Map.of());
             Rpc client = machine.client();

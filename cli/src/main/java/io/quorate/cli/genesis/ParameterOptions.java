@@ -25,7 +25,8 @@ public final class ParameterOptions {
     @Option(
             names = "--block-interval",
             paramLabel = "DURATION",
-            description = "Block interval when idle. Default for a new chain: 1s.")
+            description =
+                    "How long a leader without transactions waits before it proposes an empty block. Default for a new chain: 5s; 1s for development.")
     private Optional<String> interval = Optional.empty();
 
     @Option(
@@ -73,7 +74,7 @@ public final class ParameterOptions {
     Parameters forNewChain(SignatureScheme votes, boolean development) {
         return applyTo(new Parameters(
                 Duration.ofMillis(250),
-                Duration.ofSeconds(1),
+                Duration.ofSeconds(development ? 1 : 5),
                 development ? Duration.ofSeconds(20) : Duration.ofHours(1),
                 SchemeOption.widened(LIMITS, votes),
                 Staking.DEFAULT.equivocationPenalty(),

@@ -64,6 +64,7 @@ class TestnetTest {
         assertThat(run("--validators", "2").status()).isZero();
         Genesis genesis = GenesisFile.read(net().resolve("genesis.json"));
         assertThat(genesis.development()).isFalse();
+        assertThat(genesis.blockInterval()).hasSeconds(5);
 
         for (int i = 0; i < 2; i++) {
             NodeConfig config = config(net().resolve("validator-" + (i + 1)));

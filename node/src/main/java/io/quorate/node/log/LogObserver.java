@@ -22,33 +22,39 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs consensus events for operators. A final block is one line; blocks within a tenth of a second share a line, so
- * that fast blocks do not flood the log.
+ * Logs consensus events for operators. A final block is one line. Blocks within a tenth of a second share a line, so
+ * that fast blocks do not flood the log, and so do the empty blocks of a minute.
  */
 public final class LogObserver implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.consensus");
-    private static final long LINE_INTERVAL_NANOS = 100_000_000;
+    private static final long LINE_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
+    private static final long IDLE_LINE_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final ValidatorNames names;
+    private final LongSupplier nanoClock;
     /** Each leader's invalid proposals cause one warning a minute. Further ones are debug lines. */
-    private final RepeatLimit<ValidatorIndex> invalidWarnings =
-            new RepeatLimit<>(Duration.ofMinutes(1), System::nanoTime);
+    private final RepeatLimit<ValidatorIndex> invalidWarnings;
 
     /** A validator that is down fails every view that it leads, so each leader and reason gets one line a minute. */
-    private final RepeatLimit<String> nullifications = new RepeatLimit<>(Duration.ofMinutes(1), System::nanoTime);
+    private final RepeatLimit<String> nullifications;
 
-    private long lastNanos = System.nanoTime() - LINE_INTERVAL_NANOS;
+    private long lastNanos;
     private long blocks;
     private long transactions;
 
-    public LogObserver(ValidatorNames names) {
+    public LogObserver(ValidatorNames names, LongSupplier nanoClock) {
         this.names = names;
+        this.nanoClock = nanoClock;
+        this.invalidWarnings = new RepeatLimit<>(Duration.ofMinutes(1), nanoClock);
+        this.nullifications = new RepeatLimit<>(Duration.ofMinutes(1), nanoClock);
+        this.lastNanos = nanoClock.getAsLong() - IDLE_LINE_INTERVAL_NANOS;
     }
 
     @Override
@@ -226,8 +232,8 @@ public final class LogObserver implements Observer {
             Optional<Certificate> certificate) {
         blocks++;
         transactions += block.transactions().size();
-        long now = System.nanoTime();
-        if (now - lastNanos >= LINE_INTERVAL_NANOS) {
+        long now = nanoClock.getAsLong();
+        if (now - lastNanos >= (transactions > 0 ? LINE_INTERVAL_NANOS : IDLE_LINE_INTERVAL_NANOS)) {
             String before = blocks > 1 ? " (" + (blocks - 1) + " more before it)" : "";
             LOG.info(
                     "finalized {} {} with {} {}, {}{}",

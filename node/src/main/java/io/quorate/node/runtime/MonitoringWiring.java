@@ -67,7 +67,8 @@ final class MonitoringWiring {
 
     /** Creates the list of observers that only report, and so may get the replica's events late. */
     List<Observer> observers() {
-        return List.of(instruments.observer(reports::nanos), new LogObserver(names), recent, activity, lag);
+        return List.of(
+                instruments.observer(reports::nanos), new LogObserver(names, System::nanoTime), recent, activity, lag);
     }
 
     private static Optional<ValidatorAccount.Keys> registeredConsensusKeys(StorageWiring storage) {

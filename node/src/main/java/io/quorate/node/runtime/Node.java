@@ -94,7 +94,7 @@ public final class Node implements NodeService, AutoCloseable {
      */
     public void reportWaiting(Supplier<WaitingRequests> source) {
         RequestLog log = new RequestLog(System::nanoTime);
-        resources.add(TimerThread.named("requests")).every(PeriodicChecks.INTERVAL, () -> {
+        parts.followState(resources.add(TimerThread.named("requests")), () -> {
             WaitingRequests waiting = source.get();
             parts.monitoring.instruments.metrics().waiting(waiting);
             // A node that catches up passes requests that were closed long ago.
@@ -120,6 +120,7 @@ public final class Node implements NodeService, AutoCloseable {
             parts.peers.unreachableBootnodes.endCheck();
         }
         parts.peers.network.reserve(PeerNetworks.addresses(nodes));
+        parts.requestAdmissionRefresh.run();
     }
 
     /** The port on which the node accepts peers. */
@@ -201,7 +202,9 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public CompletableFuture<Boolean> addPeer(Multiaddr address) {
         parts.peers.unreachableBootnodes.endCheck();
-        return parts.peers.network.add(address);
+        CompletableFuture<Boolean> added = parts.peers.network.add(address);
+        parts.requestAdmissionRefresh.run();
+        return added;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.BlockHeader;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -20,6 +21,9 @@ final class PeerAdmission {
     private final Supplier<EpochSets> sets;
     private final Predicate<BlockHeader> isOutdated;
     private final RosterReader rosters = new RosterReader();
+
+    /** Whether the verdict on the age of the last policy's block has changed since. */
+    private volatile BooleanSupplier ageChanged = () -> false;
 
     /** @param isOutdated whether a node that follows a live chain would have a later block than this one */
     PeerAdmission(
@@ -44,14 +48,21 @@ final class PeerAdmission {
         return config.network().peers() == NodeConfig.Peers.MEMBERS ? Mode.CLOSED : Mode.OPEN;
     }
 
-    /** Call before the network starts, and then about once a second. */
+    /** Whether the passing of time calls for a {@link #refresh}, as it does when the chain stalls. Reads no state. */
+    boolean isRefreshDue() {
+        return ageChanged.getAsBoolean();
+    }
+
+    /** Call before the network starts, after final blocks, and when the operator has named further peers. */
     synchronized void refresh() {
         // The head is read first, so that the roster is at least as recent as the block that makes it fresh.
-        boolean fresh = !isOutdated.test(store.head().orElseThrow().block().header());
+        BlockHeader head = store.head().orElseThrow().block().header();
+        boolean fresh = !isOutdated.test(head);
         Roster roster;
         try (StateSnapshot state = store.snapshot()) {
             roster = rosters.read(state, sets.get(), network.named());
         }
         network.admit(new AdmissionPolicy(mode, roster, fresh));
+        ageChanged = () -> fresh == isOutdated.test(head);
     }
 }

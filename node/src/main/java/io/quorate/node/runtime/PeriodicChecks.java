@@ -39,19 +39,22 @@ final class PeriodicChecks {
 
     /** Schedules the short checks on {@code events}. Those that may take long, or must not wait, get their own threads. */
     void start(TimerThread events, Resources resources) {
+        // These watch clocks, counters and the disk, which send no events.
         events.every(INTERVAL, FullCollections.check());
         events.every(INTERVAL, this::report);
-        events.every(INTERVAL, this::reportUpgrade);
+        events.every(INTERVAL, this::checkAdmission);
         events.every(INTERVAL, parts.peers.log::summarize);
         events.every(INTERVAL, storage.diskReserve::check);
         events.every(INTERVAL, () -> parts.maintenance.startDue(retentionDemand()));
         events.every(INTERVAL, this::checkBootnodes);
+
+        parts.followState(events, this::reportUpgrade);
         UpgradeReadiness readiness = new UpgradeReadiness(
                 parts.node.genesis.chain(),
                 parts.execution.chain,
                 storage.keys.operator().signer(),
                 transaction -> parts.clients.intake.submit(List.of(transaction)));
-        resources.add(TimerThread.named("upgrade")).every(INTERVAL, () -> {
+        parts.followState(resources.add(TimerThread.named("upgrade")), () -> {
             ReplicaSnapshot replica = published.snapshot();
             try (StateSnapshot state = storage.store.snapshot()) {
                 readiness.check(state, replica.head().time(), replica.signing() == SigningState.SIGNING);
@@ -74,6 +77,12 @@ final class PeriodicChecks {
         instruments.reportDropped(peers.verifierPool.dropped(), parts.node.inbox.dropped());
         instruments.report(limits);
         instruments.reportDuplicates(peers.verifierPool.repeated());
+    }
+
+    private void checkAdmission() {
+        if (parts.admission.isRefreshDue()) {
+            parts.requestAdmissionRefresh.run();
+        }
     }
 
     private void reportUpgrade() {

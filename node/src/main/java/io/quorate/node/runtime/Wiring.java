@@ -28,6 +28,10 @@ final class Wiring {
     final ClientWiring clients;
     final Maintenance maintenance;
     final SnapshotService snapshots;
+    final PeerAdmission admission;
+
+    /** Makes the node read its admission policy again soon. Final blocks do so by themselves. */
+    final Runnable requestAdmissionRefresh;
 
     /**
      * Starts a node.
@@ -51,8 +55,23 @@ final class Wiring {
         ReplicaWiring replica =
                 new ReplicaWiring(node, storage, monitoring, execution, peers, clients, events, resources);
         this.snapshots = resources.add(createSnapshotService());
+        this.admission = new PeerAdmission(
+                node.config, peers.network, storage.store, node.published::sets, monitoring.health::isOutdated);
         start(replica, signer, resources);
+        this.requestAdmissionRefresh = followState(resources.add(TimerThread.named("admission")), admission::refresh);
         new PeriodicChecks(this).start(events, resources);
+    }
+
+    /**
+     * Runs a reader of the final state once, and then after final blocks, at most once in {@link PeriodicChecks#INTERVAL}.
+     *
+     * @return an action that requests a further run
+     */
+    Runnable followState(TimerThread thread, Runnable reader) {
+        Runnable request = thread.onRequest(PeriodicChecks.INTERVAL, reader);
+        clients.finalityWaiters.onDurable(request);
+        request.run();
+        return request;
     }
 
     private Optional<SignerClient> dialSigner(SignatureScheme scheme) {
@@ -113,13 +132,10 @@ final class Wiring {
         monitoring.instruments.metrics().showDisk(storage.diskMonitor::health);
         replica.epochs.onStart();
         // The members' keys are read before the port opens, so that the first handshakes are judged by them.
-        PeerAdmission admission = new PeerAdmission(
-                node.config, peers.network, storage.store, node.published::sets, monitoring.health::isOutdated);
         admission.refresh();
         peers.start(node, monitoring, snapshots, resources);
         signer.ifPresent(client -> resources.add(client.watchKeys(replica.epochs::onSignerKeys)));
         replica.thread.start();
         snapshots.start();
-        resources.add(TimerThread.named("admission")).every(PeriodicChecks.INTERVAL, admission::refresh);
     }
 }

@@ -5,23 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.staking.EpochEnd;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.network.LogCapture;
 import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockDefect;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,8 +36,11 @@ class LogObserverTest {
     private static final Genesis GENESIS = Chains.load("local4");
 
     private final LogCapture log = new LogCapture("quorate.consensus");
-    private final LogObserver observer = new LogObserver(new ValidatorNames(
-            GENESIS, EpochSets.of(new Epoch(1), GENESIS.validators())::get, () -> key -> Optional.empty()));
+    private final AtomicLong nanos = new AtomicLong();
+    private final LogObserver observer = new LogObserver(
+            new ValidatorNames(
+                    GENESIS, EpochSets.of(new Epoch(1), GENESIS.validators())::get, () -> key -> Optional.empty()),
+            nanos::get);
 
     @AfterEach
     void close() {
@@ -128,5 +137,42 @@ class LogObserverTest {
                     .containsExactly(
                             "view 1/7, led by bob, was nullified: its proposal did not arrive in time (leader_timeout)");
         }
+    }
+
+    @Test
+    void theEmptyBlocksOfAMinuteShareALine() {
+        try (LogCapture info = new LogCapture("quorate.consensus", Level.INFO)) {
+            for (int height = 1; height <= 24; height++) {
+                finalizedAfter(Duration.ofSeconds(5), EmptyBlocks.at(height));
+            }
+            assertThat(info.lines())
+                    .satisfiesExactly(
+                            first ->
+                                    assertThat(first).startsWith("finalized 1 ").doesNotContain("more before it"),
+                            second -> assertThat(second)
+                                    .startsWith("finalized 13 ")
+                                    .endsWith("(11 more before it)"));
+        }
+    }
+
+    @Test
+    void aBlockWithATransactionDoesNotWaitForTheMinute() {
+        Transaction transaction = new Transaction.Draft(
+                        GENESIS.chain(),
+                        GENESIS.members().get(0).account(),
+                        new Transaction.Salt(0, 0),
+                        new BlockTime(1_000),
+                        List.of(new byte[1]))
+                .signed(Signature.of(new byte[64]));
+        try (LogCapture info = new LogCapture("quorate.consensus", Level.INFO)) {
+            finalizedAfter(Duration.ofSeconds(5), EmptyBlocks.at(1));
+            finalizedAfter(Duration.ofSeconds(1), Block.of(EmptyBlocks.at(2).header(), List.of(transaction)));
+            assertThat(info.lines()).hasSize(2).last().asString().contains("with 1 transaction,");
+        }
+    }
+
+    private void finalizedAfter(Duration pause, Block block) {
+        nanos.addAndGet(pause.toNanos());
+        observer.finalized(Round.of(1, 7), block, List.of(), List.of(), Optional.empty());
     }
 }

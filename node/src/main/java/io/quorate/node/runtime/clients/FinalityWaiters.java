@@ -39,6 +39,7 @@ public final class FinalityWaiters implements Observer {
 
     private final AtomicLong nextWaiterId = new AtomicLong();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> signals = new CopyOnWriteArrayList<>();
     private final AtomicBoolean notifying = new AtomicBoolean();
 
     private record Listener(BooleanSupplier wanted, Runnable listener) {}
@@ -110,6 +111,11 @@ public final class FinalityWaiters implements Observer {
         listeners.add(new Listener(wanted, listener));
     }
 
+    /** Runs an action for each block that becomes durable, on the thread that reports it. It must return at once. */
+    public void onDurable(Runnable signal) {
+        signals.add(signal);
+    }
+
     @Override
     public void finalized(
             Round round,
@@ -123,6 +129,7 @@ public final class FinalityWaiters implements Observer {
     /** Reports a final and durable block. */
     void onFinal(Block block, List<TransactionResult> results) {
         durable = block.height(); // set before reading the entries, so that later callers find the block
+        signals.forEach(Runnable::run);
         // Wake no thread if no listener wants a run. A listener that wants one from now on sees the new height.
         if (listeners.stream().anyMatch(each -> each.wanted().getAsBoolean()) && notifying.compareAndSet(false, true)) {
             executor.execute(() -> {

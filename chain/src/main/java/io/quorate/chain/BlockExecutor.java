@@ -1,7 +1,6 @@
 package io.quorate.chain;
 
 import io.quorate.chain.governance.Governance;
-import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.slashing.SubmitEvidence;
@@ -34,6 +33,10 @@ import java.util.Optional;
  */
 final class BlockExecutor {
     private final MerkleState parent;
+
+    /** The senders in the parent's state. */
+    private final Senders senders;
+
     private final Overlay state;
     private final Router router;
     private final BlockContext block;
@@ -58,10 +61,12 @@ final class BlockExecutor {
     }
 
     /** Begins the block with an upgrade that is due, and its upkeep. The node must have the modules for both. */
-    BlockExecutor(MerkleState parent, ModuleVersions modules, BlockContext block, BlockSpending spending) {
+    BlockExecutor(
+            MerkleState parent, Senders senders, ModuleVersions modules, BlockContext block, BlockSpending spending) {
         this.spending = spending;
         this.state = new Overlay(parent);
         this.parent = parent;
+        this.senders = senders;
         this.block = block;
         this.totalWork = modules.upgrade(state, events);
         this.router = modules.forBlock(state).orElseThrow();
@@ -80,7 +85,7 @@ final class BlockExecutor {
         boolean evidence = SubmitEvidence.isAloneIn(transaction);
         ExecutionScope scope = scope(state, transaction);
         // The price of a transaction covers this lookup.
-        Sender sender = new Members(state).sender(transaction.sender());
+        Sender sender = senders.getAfter(state, transaction.sender());
         TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(block, sender);
         // The first evidence of a block is exempt from the work limit, because verifying two certificates of a large
         // validator set can exceed that limit by itself.

@@ -222,14 +222,15 @@ public final class Chain implements Application {
         unsupported(parent).ifPresent(reason -> {
             throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason.message());
         });
+        Senders senders = new Senders(parent);
         Optional<Rejection> invalid =
-                checkTransactions(parent, context.time(), transactions).or(() -> checkReplays(parent, transactions));
+                checkTransactions(senders, context.time(), transactions).or(() -> checkReplays(parent, transactions));
         if (invalid.isPresent()) {
             return new Outcome.Invalid(invalid.get());
         }
-        BlockExecutor block = new BlockExecutor(parent, modules, context, spending(parent, context.time()));
+        BlockExecutor block = new BlockExecutor(parent, senders, modules, context, spending(parent, context.time()));
         if (proposing) {
-            fill(block, parent, transactions);
+            fill(block, senders, transactions);
             return block.finish(rules.genesis());
         }
         for (Transaction transaction : transactions) {
@@ -248,13 +249,12 @@ public final class Chain implements Application {
     }
 
     /** Checks the transactions of a block against every rule that needs neither their execution nor the index. */
-    private Optional<Rejection> checkTransactions(
-            ReadableState parent, BlockTime time, List<Transaction> transactions) {
+    private Optional<Rejection> checkTransactions(Senders senders, BlockTime time, List<Transaction> transactions) {
         Set<TransactionId> ids = new LinkedHashSet<>();
         int accusations = 0;
         for (Transaction transaction : transactions) {
             Optional<Rejection> rejection =
-                    checkExpiryAndSize(time, transaction).or(() -> checkSenderAndBalance(parent, time, transaction));
+                    checkExpiryAndSize(time, transaction).or(() -> checkSenderAndBalance(senders, time, transaction));
             if (rejection.isPresent()) {
                 return rejection;
             }
@@ -304,8 +304,8 @@ public final class Chain implements Application {
     }
 
     /** Fills a leader's block. It omits what cannot be paid for, and what exceeds its member's share of the work. */
-    private void fill(BlockExecutor block, MerkleState parent, List<Transaction> offered) {
-        WorkShares shares = new WorkShares(offered, transaction -> share(parent, transaction));
+    private static void fill(BlockExecutor block, Senders senders, List<Transaction> offered) {
+        WorkShares shares = new WorkShares(offered, transaction -> share(senders, transaction));
         for (Transaction transaction : offered) {
             if (shares.isUsedUp(transaction)) {
                 continue;
@@ -323,9 +323,29 @@ public final class Chain implements Application {
     // ledger.md, Transactions: at most once, and only up to its expiry, at most 1 h of block time ahead
     @Override
     public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
+        return checkInclusion(new Senders(parent), time, transaction);
+    }
+
+    @Override
+    public Checks checks(ReadableState state) {
+        Senders senders = new Senders(state);
+        return new Checks() {
+            @Override
+            public Optional<Rejection> checkInclusion(BlockTime time, Transaction transaction) {
+                return Chain.this.checkInclusion(senders, time, transaction);
+            }
+
+            @Override
+            public Optional<Share> share(Transaction transaction) {
+                return Chain.share(senders, transaction);
+            }
+        };
+    }
+
+    private Optional<Rejection> checkInclusion(Senders senders, BlockTime time, Transaction transaction) {
         try {
             Optional<Rejection> rejection =
-                    checkExpiryAndSize(time, transaction).or(() -> checkReplay(parent, transaction));
+                    checkExpiryAndSize(time, transaction).or(() -> checkReplay(senders.state(), transaction));
             if (rejection.isPresent()) {
                 return rejection;
             }
@@ -336,7 +356,7 @@ public final class Chain implements Application {
                     RejectionCode.INTERNAL,
                     "this node cannot read its transaction index: submit the transaction to another node");
         }
-        return checkSenderAndBalance(parent, time, transaction);
+        return checkSenderAndBalance(senders, time, transaction);
     }
 
     private Optional<Rejection> checkExpiryAndSize(BlockTime time, Transaction transaction) {
@@ -358,12 +378,12 @@ public final class Chain implements Application {
         return Optional.empty();
     }
 
-    private Optional<Rejection> checkSenderAndBalance(ReadableState parent, BlockTime time, Transaction transaction) {
-        Sender sender = new Members(parent).sender(transaction.sender());
+    private Optional<Rejection> checkSenderAndBalance(Senders senders, BlockTime time, Transaction transaction) {
+        Sender sender = senders.get(transaction.sender());
         return denial(sender, transaction)
                 .or(() -> sender.active()
                         .flatMap(key -> checkBalance(
-                                parent, time, Payer.general(key.member().getName())))
+                                senders, time, Payer.general(key.member().getName())))
                         // A transaction of the reserved lane may be free, or be paid by an owner. Only executing it
                         // shows which, so a used-up balance does not exclude it here.
                         .filter(usedUp -> !SenderRights.isInLane(sender, transaction)));
@@ -387,17 +407,18 @@ public final class Chain implements Application {
         return new BlockSpending(balances(parent), time);
     }
 
-    private Optional<Rejection> checkBalance(ReadableState state, BlockTime time, Payer payer) {
+    private Optional<Rejection> checkBalance(Senders senders, BlockTime time, Payer payer) {
         // This runs for every transaction, so it reads the parameters only if they can matter.
-        return Balances.wasUsedUp(state, payer) ? spending(state, time).check(payer) : Optional.empty();
+        return senders.wasUsedUp(payer) ? spending(senders.state(), time).check(payer) : Optional.empty();
     }
 
     @Override
     public Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
-        Sender sender = new Members(state).sender(transaction.sender());
+        Senders senders = new Senders(state);
+        Sender sender = senders.get(transaction.sender());
         Optional<Rejection> usedUp = sender.active().stream()
                 .flatMap(key -> StorageCosts.possiblePayers(key, transaction).stream())
-                .flatMap(payer -> checkBalance(state, time, payer).stream())
+                .flatMap(payer -> checkBalance(senders, time, payer).stream())
                 .findFirst();
         if (usedUp.isEmpty() || !SenderRights.isInLane(sender, transaction)) {
             return usedUp;
@@ -411,7 +432,7 @@ public final class Chain implements Application {
             // enough. This avoids a trial execution, which for an approval can take all the work of a transaction.
             if (!StorageCosts.onlyRevokes(request)
                     && checkOwnerRequest(state, time, signed.get()).isEmpty()) {
-                return checkBalance(state, time, Payer.governance(request.getMember()));
+                return checkBalance(senders, time, Payer.governance(request.getMember()));
             }
         }
         return modules.of(state).flatMap(router -> {
@@ -465,7 +486,11 @@ public final class Chain implements Application {
 
     @Override
     public Optional<Share> share(ReadableState state, Transaction transaction) {
-        return SenderRights.share(new Members(state).sender(transaction.sender()), transaction);
+        return share(new Senders(state), transaction);
+    }
+
+    private static Optional<Share> share(Senders senders, Transaction transaction) {
+        return SenderRights.share(senders.get(transaction.sender()), transaction);
     }
 
     @Override

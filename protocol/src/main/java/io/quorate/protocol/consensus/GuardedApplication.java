@@ -87,6 +87,22 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
+    public Checks checks(ReadableState state) {
+        Checks checks = application.checks(state);
+        return new Checks() {
+            @Override
+            public Optional<Rejection> checkInclusion(BlockTime time, Transaction transaction) {
+                return guarded(() -> checks.checkInclusion(time, transaction));
+            }
+
+            @Override
+            public Optional<Share> share(Transaction transaction) {
+                return checks.share(transaction);
+            }
+        };
+    }
+
+    @Override
     public List<String> modulesCalledBy(Transaction transaction) {
         return application.modulesCalledBy(transaction);
     }

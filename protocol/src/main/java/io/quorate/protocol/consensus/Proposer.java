@@ -224,6 +224,7 @@ final class Proposer {
             BlockTime time,
             Iterable<Transaction> pending,
             Set<TransactionId> inFlight) {
+        Application.Checks checks = application.checks(state);
         List<Transaction> chosen = new ArrayList<>();
         Set<TransactionId> ids = new LinkedHashSet<>();
         int bytes = 0;
@@ -233,7 +234,7 @@ final class Proposer {
             // Most pending transactions are in blocks that are not final yet, so this cheap check comes first.
             if (inFlight.contains(transaction.id())
                     || ids.contains(transaction.id())
-                    || application.checkInclusion(state, time, transaction).isPresent()) {
+                    || checks.checkInclusion(time, transaction).isPresent()) {
                 continue;
             }
             boolean accusation = application.isAccusation(transaction);

@@ -89,6 +89,34 @@ public interface Application {
      */
     Optional<Share> share(ReadableState state, Transaction transaction);
 
+    /**
+     * Prepares to check many transactions on one state, so that what they have in common, such as a sender, is read once.
+     *
+     * @param state must not change while the result is in use
+     */
+    default Checks checks(ReadableState state) {
+        return new Checks() {
+            @Override
+            public Optional<Rejection> checkInclusion(BlockTime time, Transaction transaction) {
+                return Application.this.checkInclusion(state, time, transaction);
+            }
+
+            @Override
+            public Optional<Share> share(Transaction transaction) {
+                return Application.this.share(state, transaction);
+            }
+        };
+    }
+
+    /** The checks of transactions on one state. Not thread-safe. */
+    interface Checks {
+        /** See {@link Application#checkInclusion}. */
+        Optional<Rejection> checkInclusion(BlockTime time, Transaction transaction);
+
+        /** See {@link Application#share}. */
+        Optional<Share> share(Transaction transaction);
+    }
+
     /** The names of the modules that an admitted transaction calls, for messages to the operator. */
     default List<String> modulesCalledBy(Transaction transaction) {
         return List.of();

@@ -72,6 +72,9 @@ final class TransactionPool {
     private final Map<TransactionId, BlockTime> banned = new LinkedHashMap<>();
 
     private final List<NewTransaction> added = new ArrayList<>();
+    /** The checks on the last final state. Each commit replaces them. */
+    private Application.Checks checks;
+
     private Round forwardedIn = Round.GENESIS;
     private long viewsEntered;
 
@@ -85,6 +88,7 @@ final class TransactionPool {
         this.peers = peers;
         this.mempool = new Mempool(config, replicaPorts.application()::isAccusation);
         Application application = replicaPorts.application();
+        this.checks = application.checks(replicaPorts.store().state());
         this.isolation = new Isolation(
                 mempool,
                 transaction -> application.share(replicaPorts.store().state(), transaction),
@@ -106,17 +110,12 @@ final class TransactionPool {
         }
         BlockTime last = state.head().header().time();
         // The ingress has checked this too, but the transaction may have become final since.
-        Optional<Rejection> rejection = replicaPorts
-                .application()
-                .checkInclusion(replicaPorts.store().state(), BlockTime.max(last, now), transaction);
+        Optional<Rejection> rejection = checks.checkInclusion(BlockTime.max(last, now), transaction);
         if (rejection.isPresent()) {
             return rejection;
         }
         // The sender has passed the check on this very state, so it is a key of a member.
-        Share share = replicaPorts
-                .application()
-                .share(replicaPorts.store().state(), transaction)
-                .orElseThrow();
+        Share share = checks.share(transaction).orElseThrow();
         Admission admission = mempool.add(verified, share, viewsEntered);
         if (admission instanceof Admission.Rejected rejected) {
             return Optional.of(rejected.rejection());
@@ -286,6 +285,7 @@ final class TransactionPool {
 
     /** Removes the transactions of a block that was just committed, and evidence of the offences that it punished. */
     void remove(Block block, List<TransactionResult> results) {
+        checks = replicaPorts.application().checks(replicaPorts.store().state());
         List<TransactionId> ids =
                 block.transactions().stream().map(Transaction::id).toList();
         mempool.remove(ids);

@@ -43,7 +43,7 @@ class SenderRightsTest {
 
     private int salt;
 
-    private final class MembersOnly extends LogApplication {
+    private class MembersOnly extends LogApplication {
         @Override
         public Optional<Rejection> checkSender(ReadableState state, Transaction transaction) {
             return members.containsKey(transaction.sender())
@@ -159,6 +159,41 @@ class SenderRightsTest {
 
         assertThat(proposed(solo)).containsExactly(own);
         assertThat(solo.fire(Timer.Tick.class).replica().pending()).containsExactly(own);
+    }
+
+    @Test
+    void theMempoolForgetsWhatItKnewOfASenderWhenABlockBecomesFinal() {
+        Solo solo = new Solo(chain, follower);
+        solo.application = new MembersOnly() {
+            @Override
+            public Checks checks(ReadableState state) {
+                Map<PublicKey, String> known = new TreeMap<>(members);
+                return new Checks() {
+                    @Override
+                    public Optional<Rejection> checkInclusion(BlockTime time, Transaction transaction) {
+                        return known.containsKey(transaction.sender())
+                                ? Optional.empty()
+                                : Optional.of(new Rejection("KEY_REVOKED", "revoked"));
+                    }
+
+                    @Override
+                    public Optional<Share> share(Transaction transaction) {
+                        return Optional.of(new Share(known.get(transaction.sender()), false));
+                    }
+                };
+            }
+        };
+        Block block = chain.block(chain.root, 1, 1_000);
+        Transaction own = signedBy(BOLT);
+        solo.start().propose(block, 1, 0);
+
+        members.remove(ACME.publicKey());
+        solo.certify(
+                Solo.finalizes(1, 0, block),
+                IntStream.range(0, 4).filter(i -> i != follower).toArray());
+        solo.step(new Input.Submitted(List.of(Verified.trusted(signedBy(ACME)), Verified.trusted(own))));
+
+        assertThat(solo.replica().pending()).containsExactly(own);
     }
 
     @Test

@@ -20,6 +20,8 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -492,8 +494,16 @@ class TransactionForwardingTest {
                     if (method.getName().equals(name) && isPoisoned(arguments[2])) {
                         throw new ArithmeticException("a bug in the application");
                     }
-                    return method.invoke(application, arguments);
+                    return pass(application, proxy, method, arguments);
                 });
+    }
+
+    /** Passes a call on. Prepared checks come back to the proxy, so that it sees each of them. */
+    private static Object pass(Application application, Object proxy, Method method, Object[] arguments)
+            throws Throwable {
+        return method.getName().equals("checks")
+                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                : method.invoke(application, arguments);
     }
 
     private static boolean isPoisoned(Object argument) {
@@ -516,7 +526,7 @@ class TransactionForwardingTest {
                     boolean counts = method.getName().equals("checkInclusion") && arguments[2] instanceof Transaction;
                     return counts && checks.getAndIncrement() > 0
                             ? Optional.of(new Rejection("LATER", "not yet"))
-                            : method.invoke(application, arguments);
+                            : pass(application, proxy, method, arguments);
                 });
     }
 

@@ -79,6 +79,11 @@ public class SharedGenesis implements Application {
     }
 
     @Override
+    public Checks checks(ReadableState state) {
+        return application.checks(state);
+    }
+
+    @Override
     public List<String> modulesCalledBy(Transaction transaction) {
         return application.modulesCalledBy(transaction);
     }

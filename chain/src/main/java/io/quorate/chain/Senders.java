@@ -1,0 +1,76 @@
+package io.quorate.chain;
+
+import io.quorate.chain.members.Balances;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Payer;
+import io.quorate.chain.members.Sender;
+import io.quorate.chain.state.Overlay;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateKey;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads each sender's key, member and balance once from a state that does not change. These reads are never metered, so no
+ * work depends on what is remembered. Not thread-safe.
+ */
+final class Senders {
+    /** Further keys are read each time. */
+    private static final int MAX_REMEMBERED = 8_192;
+
+    private final ReadableState state;
+    private final Map<PublicKey, Found> found = new LinkedHashMap<>();
+
+    private final Map<Payer, Boolean> usedUp = new LinkedHashMap<>();
+
+    /** A sender, and the entries of the state from which it was read. */
+    private record Found(Sender sender, List<StateKey> entries) {}
+
+    Senders(ReadableState state) {
+        this.state = state;
+    }
+
+    ReadableState state() {
+        return state;
+    }
+
+    Sender get(PublicKey key) {
+        return find(key).sender();
+    }
+
+    /** The sender after some changes of this state, which may have revoked it or changed its member. */
+    Sender getAfter(Overlay changed, PublicKey key) {
+        Found before = find(key);
+        for (StateKey entry : before.entries()) {
+            if (changed.changes().containsKey(entry)) {
+                return new Members(changed).sender(key);
+            }
+        }
+        return before.sender();
+    }
+
+    /** See {@link Balances#wasUsedUp}. */
+    boolean wasUsedUp(Payer payer) {
+        return usedUp.computeIfAbsent(payer, first -> Balances.wasUsedUp(state, payer));
+    }
+
+    private Found find(PublicKey key) {
+        Found known = found.get(key);
+        if (known != null) {
+            return known;
+        }
+        List<StateKey> entries = new ArrayList<>();
+        Members members = new Members(entry -> {
+            entries.add(entry);
+            return state.get(entry);
+        });
+        Found read = new Found(members.sender(key), entries);
+        if (found.size() < MAX_REMEMBERED) {
+            found.put(key, read);
+        }
+        return read;
+    }
+}

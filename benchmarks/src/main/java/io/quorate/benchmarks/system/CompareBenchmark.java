@@ -102,11 +102,9 @@ public final class CompareBenchmark implements Callable<Integer> {
             mixed.warmUp(timing.warmup(), rows.contains(Comparison.TRANSACTIONS) ? MANY_CLIENTS : NEW_KEYS);
             if (rows.contains(Comparison.TRANSACTIONS)) {
                 for (int run = 0; run < timing.runs(); run++) {
-                    report(
-                            "600 clients: CPU a transaction, us",
-                            measure(mixed, timing.duration(), MANY_CLIENTS),
-                            ProcessUsage::cpuMicros,
-                            1);
+                    Cost cost = measure(mixed, timing.duration(), MANY_CLIENTS);
+                    report("600 clients: CPU a transaction, us", cost, ProcessUsage::cpuMicros, 1);
+                    report("600 clients: replica's thread a transaction, us", cost, ProcessUsage::replicaMicros, 1);
                 }
             }
             if (rows.contains(Comparison.OPERATIONS)) {
@@ -139,6 +137,7 @@ public final class CompareBenchmark implements Callable<Integer> {
 
     private void reportOperations(String name, Cost cost) {
         report(name + ": CPU an operation, us", cost, ProcessUsage::cpuMicros, OPERATIONS_PER_TRANSACTION);
+        report(name + ": replica's thread a transaction, us", cost, ProcessUsage::replicaMicros, 1);
         report(name + ": bytes written an operation", cost, ProcessUsage::writtenBytes, OPERATIONS_PER_TRANSACTION);
     }
 

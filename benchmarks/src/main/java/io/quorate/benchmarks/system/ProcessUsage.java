@@ -13,17 +13,39 @@ import java.util.stream.Stream;
  * What processes have used.
  *
  * @param cpuMicros processor time, in user and system mode
+ * @param replicaMicros the part of it on the replica's thread, which no further core can share
  * @param writtenBytes what they wrote to files; 0 on tmpfs
  */
-record ProcessUsage(double cpuMicros, double writtenBytes) {
-    static final ProcessUsage NONE = new ProcessUsage(0, 0);
+record ProcessUsage(double cpuMicros, double replicaMicros, double writtenBytes) {
+    static final ProcessUsage NONE = new ProcessUsage(0, 0, 0);
 
     /** The usage of a process since its start. Needs Linux. */
     static ProcessUsage of(ProcessHandle process) throws IOException {
         Duration cpu = process.info()
                 .totalCpuDuration()
                 .orElseThrow(() -> new IOException("process " + process.pid() + " has ended"));
-        return new ProcessUsage(cpu.toNanos() / 1e3, (double) writtenBytes(process.pid()));
+        return new ProcessUsage(
+                cpu.toNanos() / 1e3, replicaNanos(process.pid()) / 1e3, (double) writtenBytes(process.pid()));
+    }
+
+    private static long replicaNanos(long pid) throws IOException {
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid, "task"))) {
+            for (Path thread : threads) {
+                if (isReplica(thread)) {
+                    String times = Files.readString(thread.resolve("schedstat"));
+                    return Long.parseLong(times.substring(0, times.indexOf(' ')));
+                }
+            }
+        }
+        throw new IOException("process " + pid + " has no thread named replica");
+    }
+
+    private static boolean isReplica(Path thread) {
+        try {
+            return Files.readString(thread.resolve("comm")).strip().equals("replica");
+        } catch (IOException e) {
+            return false; // it has ended
+        }
     }
 
     /**
@@ -56,14 +78,16 @@ record ProcessUsage(double cpuMicros, double writtenBytes) {
     }
 
     ProcessUsage plus(ProcessUsage other) {
-        return new ProcessUsage(cpuMicros + other.cpuMicros, writtenBytes + other.writtenBytes);
+        return new ProcessUsage(
+                cpuMicros + other.cpuMicros, replicaMicros + other.replicaMicros, writtenBytes + other.writtenBytes);
     }
 
     ProcessUsage minus(ProcessUsage other) {
-        return new ProcessUsage(cpuMicros - other.cpuMicros, writtenBytes - other.writtenBytes);
+        return new ProcessUsage(
+                cpuMicros - other.cpuMicros, replicaMicros - other.replicaMicros, writtenBytes - other.writtenBytes);
     }
 
     ProcessUsage per(long count) {
-        return new ProcessUsage(cpuMicros / count, writtenBytes / count);
+        return new ProcessUsage(cpuMicros / count, replicaMicros / count, writtenBytes / count);
     }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Failure;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.TableKeys;
 import io.quorate.modules.LedgerQueries.ValueView;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.QuorumKind;
@@ -15,10 +17,13 @@ import io.quorate.modules.values.KvOperation.DeleteValue;
 import io.quorate.modules.values.KvOperation.Expected;
 import io.quorate.modules.values.KvOperation.PutValue;
 import io.quorate.modules.values.KvResult;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.TransactionResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** ledger.md, Transactions: PutValue and DeleteValue; and the quotas of a member. */
@@ -38,6 +43,31 @@ class ValuesAndQuotasTest {
         assertThat(chain.succeed(ANNA, delete("anna/k"))).isEqualTo(new KvResult.Deleted("anna/k"));
         assertThat(chain.queries().value("anna/k")).isEmpty();
         assertThat(chain.fail(BEN, put("anna/k", "4"))).isEqualTo(FailureCode.NOT_OWNER);
+    }
+
+    @Test
+    void admissionReadsTheValuesOfATransactionAhead() {
+        assertThat(valuesReadByAdmission(put("anna/new", "1"), delete("anna/old")))
+                .containsExactly("kv/values/anna/new", "kv/values/anna/old");
+    }
+
+    @Test
+    void admissionReadsAtMost32Values() {
+        Operation[] many =
+                IntStream.range(0, 100).mapToObj(at -> put("anna/" + at, "1")).toArray(Operation[]::new);
+
+        assertThat(valuesReadByAdmission(many)).hasSize(32);
+    }
+
+    private List<String> valuesReadByAdmission(Operation... operations) {
+        List<String> read = new ArrayList<>();
+        ReadableState watched = key -> {
+            TableKeys.path(key).filter(path -> path.startsWith("kv/")).ifPresent(read::add);
+            return chain.state().get(key);
+        };
+        assertThat(chain.ledger().checkAdmission(watched, chain.time(), chain.transaction(ANNA, operations)))
+                .isEmpty();
+        return read;
     }
 
     @Test

@@ -85,6 +85,9 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
      * Decides whether this node may publish a transaction yet. Few modules need it: secret ballots use it to keep an
      * early reveal from other nodes. It is not a validity rule for blocks, so {@link #execute} must not rely on it.
      *
+     * <p>It runs beside consensus, and the node caches what it reads. So a module with large tables can speed up {@link
+     * #execute} by reading a few of a transaction's entries here.
+     *
      * @param state the latest final state
      * @param time the time of the latest final block
      * @param calls the transaction's checked calls of this module

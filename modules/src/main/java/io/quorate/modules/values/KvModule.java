@@ -6,6 +6,7 @@ import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.ReadContext;
+import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.module.Table;
 import io.quorate.modules.proto.KvProto;
@@ -16,6 +17,8 @@ import io.quorate.modules.proto.KvProto.Result;
 import io.quorate.modules.proto.KvProto.Settings;
 import io.quorate.modules.proto.KvProto.Totals;
 import io.quorate.modules.proto.KvProto.Usage;
+import io.quorate.protocol.types.BlockTime;
+import java.util.List;
 import java.util.Optional;
 
 /** The key-value store. See ledger.md, Transactions. */
@@ -39,6 +42,9 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
             .withTables(VALUES, USAGE, TOTALS)
             .withFailures(KvFailures.all());
 
+    /** Bounds the reads of the disk for a transaction that may never execute. Waiting for them is charged to nobody. */
+    private static final int MAX_READ_AHEAD = 32;
+
     @Override
     public ModuleSchema<Settings, Call, Result, Query> schema() {
         return SCHEMA;
@@ -54,6 +60,16 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
     @Override
     public void check(Call call) {
         KvOperation.of(call);
+    }
+
+    /** Refuses nothing. It reads the entries that execution will need, so that the node has them in its cache. */
+    @Override
+    public void admit(StateReader state, BlockTime time, List<Call> calls) {
+        for (Call call : calls.subList(0, Math.min(calls.size(), MAX_READ_AHEAD))) {
+            var unused = state.get(
+                    VALUES,
+                    call.hasPut() ? call.getPut().getKey() : call.getDelete().getKey());
+        }
     }
 
     @Override

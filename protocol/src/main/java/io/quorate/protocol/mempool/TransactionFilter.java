@@ -4,6 +4,7 @@ import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
@@ -63,7 +64,18 @@ public record TransactionFilter(Application application, BlockStore store, Boole
         // The time is read first. It is then never later than the state, so no reveal is published early.
         BlockTime last = store.head().orElseThrow().block().header().time();
         return store.read(state -> application
-                .checkAdmission(state, last, transaction)
+                .checkAdmission(readingAhead(state), last, transaction)
                 .map(rejection -> application.unsupported(state).orElse(rejection)));
+    }
+
+    /**
+     * Reads each key from the newest state too, which caches it for execution. A snapshot fills no cache, but finds the
+     * cached entry, so the disk is read once.
+     */
+    private ReadableState readingAhead(ReadableState snapshot) {
+        return key -> {
+            var unused = store.state().get(key);
+            return snapshot.get(key);
+        };
     }
 }

@@ -7,17 +7,23 @@ import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class TransactionFilterTest {
@@ -53,6 +59,40 @@ class TransactionFilterTest {
 
         assertThat(filter.checkAdmission(transaction))
                 .contains(new Rejection("UPGRADE_REQUIRED", "install the upgrade"));
+    }
+
+    @Test
+    void whatAdmissionReadsIsAlsoReadFromTheNewestStateButDecidedOnTheSnapshot() {
+        StateKey key = StateKey.of("needed");
+        List<StateKey> cached = new ArrayList<>();
+        MerkleState newest = new MerkleState() {
+            @Override
+            public Optional<byte[]> get(StateKey read) {
+                cached.add(read);
+                return Optional.of(new byte[1]);
+            }
+
+            @Override
+            public <T> T readTree(Function<TreeNode, T> reader) {
+                return store.state().readTree(reader);
+            }
+        };
+        BlockStore ahead = (BlockStore) Proxy.newProxyInstance(
+                BlockStore.class.getClassLoader(),
+                new Class<?>[] {BlockStore.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("state") ? newest : method.invoke(store, arguments));
+        Application reading = new LogApplication() {
+            @Override
+            public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction candidate) {
+                return last.get(key).map(value -> new Rejection("WITHHELD", "it has a value"));
+            }
+        };
+        store.commit(GenesisBlock.of(chain.genesis, reading));
+
+        assertThat(new TransactionFilter(reading, ahead).checkAdmission(transaction))
+                .isEmpty();
+        assertThat(cached).containsExactly(key);
     }
 
     @Test

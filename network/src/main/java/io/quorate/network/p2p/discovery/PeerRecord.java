@@ -26,8 +26,12 @@ import java.util.Optional;
 /**
  * The addresses on which a peer listens, signed by its node key. A record with a higher number replaces an earlier one.
  * See {@code peer.proto}.
+ *
+ * @param peer the id of {@code nodeKey}. It is kept because it is slow to derive, and a node that joins a large set looks
+ *     up thousands of records
  */
 public record PeerRecord(
+        PeerId peer,
         PublicKey nodeKey,
         long number,
         List<Multiaddr> addresses,
@@ -57,6 +61,16 @@ public record PeerRecord(
         addresses = List.copyOf(addresses);
     }
 
+    /** Creates a record with the peer id of its node key. */
+    public PeerRecord(
+            PublicKey nodeKey,
+            long number,
+            List<Multiaddr> addresses,
+            Optional<ValidatorProof> validator,
+            Signature signature) {
+        this(PeerIds.of(nodeKey), nodeKey, number, addresses, validator, signature);
+    }
+
     public static PeerRecord sign(Identity identity, long number, List<Multiaddr> addresses) {
         NodeKey key = identity.nodeKey();
         List<Multiaddr> own = addresses.stream()
@@ -67,10 +81,6 @@ public record PeerRecord(
         Optional<ValidatorProof> validator = identity.validatorProof();
         Signature signature = key.sign(signedBytes(identity.chain(), body(key.publicKey(), number, own, validator)));
         return new PeerRecord(key.publicKey(), number, own, validator, signature);
-    }
-
-    public PeerId peer() {
-        return PeerIds.of(nodeKey);
     }
 
     /** Whether the signatures are valid: that of the peer, and that of the validator if the record names one. */
@@ -103,6 +113,7 @@ public record PeerRecord(
         PublicKey key = PublicKey.of(wire.getNodeKey().toByteArray());
         PeerId peer = PeerIds.of(key);
         return new PeerRecord(
+                peer,
                 key,
                 wire.getSequence(),
                 wire.getAddressesList().stream()

@@ -8,6 +8,12 @@ final class Base58 {
     private static final int[] DIGITS = new int[128];
     private static final int RADIX = 58;
 
+    /** Encoding works on groups of five digits, which takes a fifth of the divisions. A group holds more than 29 bits. */
+    private static final int GROUP_DIGITS = 5;
+
+    private static final int GROUP_RADIX = RADIX * RADIX * RADIX * RADIX * RADIX;
+    private static final int GROUP_BITS = 29;
+
     static {
         Arrays.fill(DIGITS, -1);
         for (int i = 0; i < ALPHABET.length; i++) {
@@ -22,28 +28,33 @@ final class Base58 {
         while (zeros < bytes.length && bytes[zeros] == 0) {
             zeros++;
         }
-        int[] digits = new int[bytes.length * 138 / 100 + 1]; // log 256 / log 58 < 1.38
+        int[] groups = new int[bytes.length * 8 / GROUP_BITS + 1]; // least significant first
         int used = 0;
         for (int i = zeros; i < bytes.length; i++) {
-            int carry = Byte.toUnsignedInt(bytes[i]);
+            long carry = Byte.toUnsignedInt(bytes[i]);
             for (int j = 0; j < used; j++) {
-                carry += digits[j] << 8;
-                digits[j] = carry % RADIX;
-                carry /= RADIX;
+                carry += (long) groups[j] << 8;
+                long next = carry / GROUP_RADIX;
+                groups[j] = (int) (carry - next * GROUP_RADIX);
+                carry = next;
             }
-            while (carry > 0) {
-                digits[used++] = carry % RADIX;
-                carry /= RADIX;
+            if (carry > 0) {
+                groups[used++] = (int) carry;
             }
         }
-        StringBuilder text = new StringBuilder(zeros + used);
+        StringBuilder text = new StringBuilder(zeros + used * GROUP_DIGITS);
+        for (int j = 0; j < used; j++) {
+            int group = groups[j];
+            // Only the most significant group has no leading zeros.
+            for (int digit = 0; digit < GROUP_DIGITS && (group > 0 || j < used - 1); digit++) {
+                text.append(ALPHABET[group % RADIX]);
+                group /= RADIX;
+            }
+        }
         for (int i = 0; i < zeros; i++) {
             text.append(ALPHABET[0]);
         }
-        for (int i = used - 1; i >= 0; i--) {
-            text.append(ALPHABET[digits[i]]);
-        }
-        return text.toString();
+        return text.reverse().toString();
     }
 
     /**

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.identity.PeerIds;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -54,9 +53,6 @@ final class MeasuredCluster implements AutoCloseable {
     /** In place of a chain: a network of {@code quorate testnet}, which only its members may write to. */
     static final String TESTNET = "testnet";
 
-    /** In place of a chain: a {@link GeneratedChain}. */
-    static final String GENERATED = "generated";
-
     /** The rate that the last search found; 0 if none. */
     double highestRate;
 
@@ -65,7 +61,6 @@ final class MeasuredCluster implements AutoCloseable {
     private final TemporaryDirectory directory;
     private final List<Integer> ports = new ArrayList<>();
     private final Process[] validators;
-    private final List<PublicKey> nodeKeys = new ArrayList<>();
     private final List<DelayProxy> proxies = new CopyOnWriteArrayList<>();
     private final List<Process> started = new ArrayList<>();
     private long keys;
@@ -123,13 +118,6 @@ final class MeasuredCluster implements AutoCloseable {
                     "--prometheus-ports",
                     portList(2));
         }
-        if (isGenerated()) {
-            nodeKeys.addAll(GeneratedChain.write(
-                    Path.of(chain()),
-                    IntStream.range(0, size).mapToObj(this::basePath).toList()));
-        } else {
-            KEYS.forEach(each -> nodeKeys.add(each.node().publicKey()));
-        }
         for (int i = 0; i < size && !plan.linkDelay().isZero(); i++) {
             proxies.add(new DelayProxy(ports.get(i), plan.linkDelay()));
         }
@@ -171,14 +159,6 @@ final class MeasuredCluster implements AutoCloseable {
         }
     }
 
-    private boolean isGenerated() {
-        return plan.chain().equals(GENERATED);
-    }
-
-    private String chain() {
-        return isGenerated() ? directory.path().resolve("genesis.json").toString() : plan.chain();
-    }
-
     private Path basePath(int index) {
         return directory.path().resolve(name(index));
     }
@@ -203,9 +183,7 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     private String name(int index) {
-        return isTestnet() || isGenerated()
-                ? "validator-" + (index + 1)
-                : KEYS.get(index).id();
+        return isTestnet() ? "validator-" + (index + 1) : KEYS.get(index).id();
     }
 
     /** Starts a validator, for the first time or again. */
@@ -219,8 +197,8 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     private List<String> developmentNode(int index) {
-        List<String> command = new ArrayList<>(List.of("node", "--validator", "--chain", chain()));
-        command.add((isGenerated() ? "--name=" : "--") + name(index));
+        List<String> command = new ArrayList<>(List.of("node", "--validator", "--chain", plan.chain()));
+        command.add("--" + name(index));
         command.addAll(List.of("--base-path", basePath(index).toString()));
         command.addAll(
                 List.of("--listen-addr", "127.0.0.1", "--port", ports.get(index).toString()));
@@ -232,7 +210,9 @@ final class MeasuredCluster implements AutoCloseable {
             command.addAll(List.of("--public-addr", address(index)));
         }
         for (int peer = 0; peer < index; peer++) {
-            command.addAll(List.of("--bootnodes", address(peer) + "/p2p/" + PeerIds.of(nodeKeys.get(peer))));
+            command.addAll(List.of(
+                    "--bootnodes",
+                    address(peer) + "/p2p/" + PeerIds.of(KEYS.get(peer).node().publicKey())));
         }
         return command;
     }
@@ -253,9 +233,6 @@ final class MeasuredCluster implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(output);
         builder.redirectError(arguments.get(0).equals("node") ? output : ProcessBuilder.Redirect.INHERIT);
         builder.environment().keySet().removeIf(variable -> variable.startsWith("QUORATE_"));
-        if (arguments.get(0).equals("node")) {
-            builder.environment().putAll(plan.environment());
-        }
         Process process = builder.start();
         started.add(process);
         return process;
@@ -463,17 +440,6 @@ final class MeasuredCluster implements AutoCloseable {
             sum = sum.plus(ProcessUsage.of(validators[index].toHandle()));
         }
         return sum.per(indexes.length);
-    }
-
-    /** Bytes that a validator has sent to peers, on average, without the overhead of TLS and TCP. */
-    double meanSentBytes() throws IOException, InterruptedException {
-        // A node updates this metric once a second.
-        TimeUnit.SECONDS.sleep(1);
-        double sum = 0;
-        for (int index = 0; index < size; index++) {
-            sum += metric(index, "network_bytes_total{direction=\"out\"");
-        }
-        return sum / size;
     }
 
     /** The sum of the samples that begin like this; not a number if there is none, or the port is not open. */

@@ -1,14 +1,13 @@
 package io.quorate.benchmarks.system;
 
+import io.quorate.protocol.types.Parameters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,32 +17,26 @@ import picocli.CommandLine.Option;
         name = "scripts/benchmark validators",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        header = "Measure networks of several sizes on this machine, with one client.",
-        description = "Each validator is a process with 512 MB, and without the optimizing compiler.")
+        header = "Measure networks of several sizes in this process, with one client.",
+        description = "Each validator has its own sockets, TLS, signature checks and store. "
+                + "The warm-up of a network ends early when Java's compilers are quiet.")
 public final class ValidatorsBenchmark implements Callable<Integer> {
+    /** All validators share the processors, so a vote waits longer in a larger set, above all before the code is compiled. */
+    private static final Duration DELTA_PER_VALIDATOR = Duration.ofMillis(100);
 
-    private static final String LATENCY = "one client: p50, ms";
-    private static final String CPU = "CPU a block and validator, ms";
-    private static final String SENT = "bytes sent a block and validator";
+    private static final Duration WARMUP_STEP = Duration.ofSeconds(10);
 
-    /**
-     * In a large network the optimizing compilers would not finish, and their time would count as that of blocks.
-     * It also makes so few blocks that their code must be compiled early.
-     */
-    private static final Map<String, String> ENVIRONMENT = Map.of(
-            "QUORATE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.1", "QUORATE_MEMORY", "512MB");
+    /** The compilers are quiet when they have work for less than this part of one step. */
+    private static final double QUIET_PERCENT = 10;
 
-    @Option(names = "--build", hidden = true, description = "The source tree of this build.")
-    private Path build = Path.of("");
-
-    @Option(names = "--validators", split = ",", paramLabel = "N", description = "The sizes. Default: 4,7,10,25.")
-    private List<Integer> sizes = List.of(4, 7, 10, 25);
+    @Option(names = "--validators", split = ",", paramLabel = "N", description = "The sizes. Default: 4,10,25,100.")
+    private List<Integer> sizes = List.of(4, 10, 25, 100);
 
     @Option(names = "--plot", paramLabel = "FILE", description = "Also draw the medians into this SVG file.")
     private Optional<Path> plotFile = Optional.empty();
 
     @Mixin
-    private final RunOptions timing = new RunOptions(15, 8);
+    private final RunOptions timing = new RunOptions(70, 10);
 
     private ValidatorsBenchmark() {}
 
@@ -53,6 +46,10 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (Collections.min(sizes) < 1) {
+            throw new IllegalArgumentException("--validators: give sizes of at least 1");
+        }
+        InProcessNetwork.checkOpenFiles(Collections.max(sizes));
         String machine = Figures.machine();
         Figures figures =
                 new Figures(sizes.stream().map(size -> size + " validators").toList());
@@ -60,7 +57,7 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
         try {
             for (int column = 0; column < sizes.size(); column++) {
                 measure(sizes.get(column), figures.sink(column));
-                for (String figure : List.of(LATENCY, CPU, SENT)) {
+                for (String figure : List.of(BlockCost.LATENCY, BlockCost.CPU, BlockCost.SENT)) {
                     plot.add(figure, sizes.get(column), figures.medianOf(figure, column));
                 }
                 plot.write(plotFile);
@@ -72,29 +69,29 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     }
 
     private void measure(int size, Row.Sink sink) throws IOException, InterruptedException {
-        ClusterPlan plan = ClusterPlan.of(build, MeasuredCluster.GENERATED)
-                .withBuilds(Collections.nCopies(size, build))
-                .withEnvironment(ENVIRONMENT);
-        int[] all = IntStream.range(0, size).toArray();
-        try (MeasuredCluster cluster = MeasuredCluster.of(plan)) {
-            cluster.start();
-            cluster.warmUp(timing.warmup(), "--timeout", "60s");
+        Duration delta = Collections.min(List.of(Parameters.MAX_DELTA, DELTA_PER_VALIDATOR.multipliedBy(size)));
+        sink.add("Delta, ms", (double) delta.toMillis());
+        long start = System.nanoTime();
+        try (TemporaryDirectory directory = TemporaryDirectory.create();
+                InProcessNetwork network = InProcessNetwork.start(directory.path(), size, delta)) {
+            sink.add("start until all are connected and sign, s", (System.nanoTime() - start) / 1e9);
+            sink.add("warm-up, s", warmUp(network).toMillis() / 1e3);
             for (int run = 0; run < timing.runs(); run++) {
-                double sentBefore = cluster.meanSentBytes();
-                long from = cluster.height(0);
-                ProcessUsage before = cluster.meanUsage(all);
-                Load load = cluster.load(Duration.ofSeconds(1), timing.duration());
-                long blocks = cluster.height(0) - from;
-                double cpu = cluster.meanUsage(all).minus(before).per(blocks).cpuMicros();
-                double sent = (cluster.meanSentBytes() - sentBefore) / blocks;
-                sink.add(LATENCY, load.p50());
-                sink.add("one client: p99, ms", load.p99());
-                sink.add(CPU, cpu / 1e3);
-                sink.add(SENT, sent);
-                // These stay level unless a validator's cost grows faster than the set.
-                sink.add("CPU a block, validator and peer, us", cpu / (size - 1));
-                sink.add("bytes sent a block, validator and peer", sent / (size - 1));
+                BlockCost.measure(network, timing.duration(), sink);
             }
         }
+    }
+
+    /** Loads the network until the compilers are quiet or the time is up, and returns how long that took. */
+    private Duration warmUp(InProcessNetwork network) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        boolean quiet = false;
+        while (!quiet && System.nanoTime() - start < timing.warmup().toNanos()) {
+            long stepStart = System.nanoTime();
+            ThreadTimes before = ThreadTimes.now();
+            var unused = BlockCost.load(network, WARMUP_STEP);
+            quiet = ThreadTimes.now().minus(before).compilersBusyPercent(System.nanoTime() - stepStart) < QUIET_PERCENT;
+        }
+        return Duration.ofNanos(System.nanoTime() - start);
     }
 }

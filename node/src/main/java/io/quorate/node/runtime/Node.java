@@ -6,6 +6,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.network.limits.LimitTree;
 import io.quorate.network.limits.Offenders;
 import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.connection.Traffic;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.NodeConfig;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -59,7 +61,17 @@ public final class Node implements NodeService, AutoCloseable {
      * @throws OperatorException with one line for the operator, if the node cannot start
      */
     public static Node start(NodeConfig config, Supplier<NodeKeys> keys) {
-        return Resources.open(resources -> new Node(new Wiring(config, keys, resources), resources));
+        return start(config, keys, Runnable::run);
+    }
+
+    /**
+     * Starts a node that connects to its peers at once, and takes part in consensus when the caller lets it. Many nodes
+     * in one process need that: the messages of those that wait for a quorum would leave no time for the handshakes.
+     *
+     * @param consensusStart is given the task that starts consensus, and must run it at most once, before {@link #close}
+     */
+    public static Node start(NodeConfig config, Supplier<NodeKeys> keys, Executor consensusStart) {
+        return Resources.open(resources -> new Node(new Wiring(config, keys, consensusStart, resources), resources));
     }
 
     /** Completes with the reason if the node stops by itself. */
@@ -121,6 +133,11 @@ public final class Node implements NodeService, AutoCloseable {
         }
         parts.peers.network.reserve(PeerNetworks.addresses(nodes));
         parts.requestAdmissionRefresh.run();
+    }
+
+    /** The bytes that the node has exchanged with its peers. Unlike the metrics, these counters are never behind. */
+    public Traffic traffic() {
+        return parts.peers.network.traffic();
     }
 
     /** The port on which the node accepts peers. */

@@ -12,6 +12,7 @@ import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.storage.snapshot.Snapshots;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -36,9 +37,10 @@ final class Wiring {
     /**
      * Starts a node.
      *
+     * @param consensusStart runs the task that starts the replica and snapshot sync
      * @param resources collects everything that is opened; the caller closes it, also if this constructor fails
      */
-    Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Resources resources) {
+    Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Executor consensusStart, Resources resources) {
         this.node = new NodeContext(config);
         LoadedChain loaded = Chains.load(node.genesis, config.modules());
         SignatureScheme scheme = Chains.votes(node.genesis);
@@ -57,7 +59,7 @@ final class Wiring {
         this.snapshots = resources.add(createSnapshotService());
         this.admission = new PeerAdmission(
                 node.config, peers.network, storage.store, node.published::sets, monitoring.health::isOutdated);
-        start(replica, signer, resources);
+        start(replica, signer, consensusStart, resources);
         this.requestAdmissionRefresh = followState(resources.add(TimerThread.named("admission")), admission::refresh);
         new PeriodicChecks(this).start(events, resources);
     }
@@ -121,7 +123,8 @@ final class Wiring {
         node.termination.onSyncStatus(status);
     }
 
-    private void start(ReplicaWiring replica, Optional<SignerClient> signer, Resources resources) {
+    private void start(
+            ReplicaWiring replica, Optional<SignerClient> signer, Executor consensusStart, Resources resources) {
         snapshots.serve(storage.store, node.config.storage().servedSnapshotInterval());
         resources.add(replica.thread::stop);
 
@@ -135,7 +138,9 @@ final class Wiring {
         admission.refresh();
         peers.start(node, monitoring, snapshots, resources);
         signer.ifPresent(client -> resources.add(client.watchKeys(replica.epochs::onSignerKeys)));
-        replica.thread.start();
-        snapshots.start();
+        consensusStart.execute(() -> {
+            replica.thread.start();
+            snapshots.start();
+        });
     }
 }

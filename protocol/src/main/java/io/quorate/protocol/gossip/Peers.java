@@ -13,11 +13,9 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +23,6 @@ import java.util.TreeMap;
 
 /** The connected peers, with their last status and the certificates that each is known to hold. */
 public final class Peers {
-    /** The number of certificates that are remembered for each peer. Beyond it the oldest is dropped. */
-    private static final int MAX_KNOWN_CERTIFICATES = 64;
-
     private final TreeMap<PeerId, Peer> peers = new TreeMap<>();
     /** For each epoch, the number of peers that report a connection to all of its validators. */
     private final Map<Epoch, Integer> fullyConnected = new TreeMap<>();
@@ -37,7 +32,8 @@ public final class Peers {
 
     private static final class Peer {
         private final Optional<PublicKey> validator;
-        private final Deque<Subject> knownCertificates = new ArrayDeque<>();
+        private final RecentSubjects knownCertificates = new RecentSubjects();
+        private final RecentSubjects finalizeVotes = new RecentSubjects();
         private Optional<Status> status = Optional.empty();
         private Round highest = Round.GENESIS;
         private Optional<ValidatorSet> indexedBy = Optional.empty();
@@ -147,14 +143,11 @@ public final class Peers {
         }
     }
 
-    /** Records that a peer holds a certificate, because it has sent the certificate or cast a vote that requires it. */
+    /** Records that a peer holds a certificate, because it has sent it. */
     public void recordHasCertificate(PeerId id, Subject certificate) {
         Peer peer = peers.get(id);
         if (peer != null) {
-            peer.knownCertificates.addLast(certificate);
-            if (peer.knownCertificates.size() > MAX_KNOWN_CERTIFICATES) {
-                peer.knownCertificates.removeFirst();
-            }
+            peer.knownCertificates.add(certificate);
         }
     }
 
@@ -167,9 +160,22 @@ public final class Peers {
         if (peer != null) {
             raise(peer, subject.round());
             if (subject.kind() == VoteKind.FINALIZE) {
-                recordHasCertificate(id, subject.as(VoteKind.NOTARIZE));
+                peer.finalizeVotes.add(subject);
             }
         }
+    }
+
+    /** Returns whether every validator but {@code self} has sent its own finalize vote for a subject. */
+    boolean haveAllVoted(Subject finalize, ValidatorSet set, ValidatorIndex self) {
+        BitSet voters = new BitSet();
+        voters.set(self.number());
+        for (Peer peer : peers.values()) {
+            Optional<ValidatorIndex> index = peer.index(set);
+            if (index.isPresent() && peer.finalizeVotes.contains(finalize)) {
+                voters.set(index.get().number());
+            }
+        }
+        return voters.cardinality() == set.size();
     }
 
     private static void raise(Peer peer, Round round) {
@@ -218,10 +224,12 @@ public final class Peers {
         if (peer == null || (!finalization && peer.highest.isAfter(certificate.round()))) {
             return true;
         }
-        // The list is searched last, since the checks before are cheaper and usually sufficient.
+        // The lists are searched last, since the checks before are cheaper and usually sufficient.
         return peer.status
                         .filter(status -> showsCertificate(status, certificate))
                         .isPresent()
+                || (certificate.kind() == VoteKind.NOTARIZE
+                        && peer.finalizeVotes.contains(certificate.subject().as(VoteKind.FINALIZE)))
                 || peer.knownCertificates.contains(certificate.subject());
     }
 

@@ -3,7 +3,9 @@ package io.quorate.protocol.gossip;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.Timers;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
@@ -15,124 +17,298 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
- * Forwards each new certificate once to the peers that have not shown within Delta/4 that they hold it, and each
- * proposal to the next leader. Most peers form a certificate themselves, so the wait saves nearly all of this traffic.
- * See consensus.md, Relay and Fetch.
+ * Gets each new certificate to the peers that lack it, and each proposal to the next leader. Most validators form a
+ * certificate themselves, so it is announced to them, and they request it if they need it. Announcements are only
+ * hints: a few holders send it a round trip later to the peers that have not shown that they hold it, and in the end
+ * all do. See consensus.md, Relay and Fetch.
  *
- * <p>When the queue is full, the oldest entry is dropped. The answers to status messages make up for that.
+ * <p>When a queue is full, its oldest entry is dropped. The answers to status messages make up for that.
  */
 public final class Relay {
     private static final int CAPACITY = 1_024;
 
     /**
-     * An entry is due after this many ticks of the relay's own timer. A tick is half of the delay, and the first one
-     * may be partial.
+     * Nothing is sent unasked before this many ticks of the relay's own timer. A tick is an eighth of Delta, and the
+     * first one may be partial.
      */
     private static final int DUE_TICKS = 3;
+
+    /** The number of validators that send a certificate to a peer after a round trip. */
+    private static final int EARLY_SENDERS = 2;
+
+    /** The others send it after this many ticks of the replica, in which every peer has sent a status. */
+    private static final int LATE_REPLICA_TICKS = 12;
+
+    /** After a finalization that was not unanimous, this many are announced even if they are. */
+    private static final int ANNOUNCED_FINALIZATIONS = 16;
 
     private final Peers peers;
     private final Network network;
     private final Timers timers;
+    private final Supplier<BlockTime> clock;
+    private final AnnouncedCertificates announced;
+    private final MessageDelay delay = new MessageDelay();
+    private final RecentSubjects ownFinalizeVotes = new RecentSubjects();
 
-    /** The entries that are not due yet, oldest first. */
-    private final Deque<Entry> waiting = new ArrayDeque<>();
+    // Each queue has its oldest entry first. A certificate moves from the second to the third.
+    private final Deque<NewProposal> proposals = new ArrayDeque<>();
+    private final Deque<HeldCertificate> certificates = new ArrayDeque<>();
+    private final Deque<LateCertificate> late = new ArrayDeque<>();
 
-    private Duration period;
+    private Duration delta;
     private boolean armed;
     private long tick;
+    private long replicaTick;
+    private int finalizationsToAnnounce;
 
-    private sealed interface Entry {
-        /** Returns the timer tick in which the entry was added. */
-        long tick();
+    /** What the relay needs to know of its replica when a timer fires. */
+    public interface Holder {
+        /** Returns the current epoch. */
+        Epoch epoch();
 
-        record OfCertificate(long tick, Certificate certificate) implements Entry {}
+        /** Returns the validators of the current epoch. */
+        ValidatorSet set();
 
-        record OfProposal(long tick, Proposal proposal, ValidatorIndex nextLeader) implements Entry {}
+        /** Returns the replica's index, if it is one of them. */
+        Optional<ValidatorIndex> self();
+
+        /** Returns the highest finalization held. Lower ones are not relayed any more. */
+        Optional<Certificate> newest();
+
+        /** Returns whether a validator is known to have voted for a proposal. */
+        boolean hasVoted(ValidatorIndex validator, Subject subject);
+
+        /** Returns whether the replica needs an announced certificate. */
+        boolean isMissing(Announcement announcement);
+
+        /** Sends the replica's status to all peers. */
+        void broadcastStatus();
     }
 
-    /** Creates a relay that forwards an entry after between 2/8 and 3/8 of {@code delta}. */
-    public Relay(Peers peers, Network network, Timers timers, Duration delta) {
+    private record NewProposal(long tick, Proposal proposal, ValidatorIndex nextLeader) {}
+
+    private static final class HeldCertificate {
+        private final long tick;
+        private final Certificate certificate;
+        private final Set<PeerId> sentTo = new TreeSet<>();
+        private boolean announced;
+
+        HeldCertificate(long tick, Certificate certificate) {
+            this.tick = tick;
+            this.certificate = certificate;
+        }
+    }
+
+    private record LateCertificate(long replicaTick, HeldCertificate held) {}
+
+    /** Creates the relay of one replica. */
+    public Relay(Peers peers, Network network, Timers timers, Supplier<BlockTime> clock, Duration delta) {
         this.peers = peers;
         this.network = network;
         this.timers = timers;
-        setDelta(delta);
+        this.clock = clock;
+        this.delta = delta;
+        this.announced = new AnnouncedCertificates(network);
     }
 
     /** Sets the Delta of the current epoch. */
     public void setDelta(Duration delta) {
-        period = delta.dividedBy(8);
+        this.delta = delta;
     }
 
     /** Adds a certificate that was formed here or received for the first time. */
     public void add(Certificate certificate) {
-        enqueue(new Entry.OfCertificate(tick, certificate));
+        delay.onCertificate(certificate.subject(), clock.get());
+        enqueue(certificates, new HeldCertificate(tick, certificate));
+        arm();
     }
 
     /** Adds a proposal that was received for the first time. */
     public void add(Proposal proposal, ValidatorIndex nextLeader) {
-        enqueue(new Entry.OfProposal(tick, proposal, nextLeader));
+        enqueue(proposals, new NewProposal(tick, proposal, nextLeader));
+        arm();
     }
 
-    private void enqueue(Entry entry) {
-        if (waiting.size() >= CAPACITY) {
-            waiting.removeFirst();
+    /** Records a vote that this replica sends to all peers. It announces the certificates that it rests on. */
+    public void onOwnVote(Subject vote) {
+        if (vote.kind() == VoteKind.FINALIZE) {
+            ownFinalizeVotes.add(vote);
         }
-        waiting.addLast(entry);
-        arm();
+        for (HeldCertificate entry : certificates) {
+            Certificate certificate = entry.certificate;
+            entry.announced |= certificate.kind() != VoteKind.FINALIZE
+                    && (vote.round().isAfter(certificate.round())
+                            || (vote.kind() == VoteKind.FINALIZE
+                                    && certificate.subject().equals(vote.as(VoteKind.NOTARIZE))));
+        }
+    }
+
+    /** Records a vote that came from its author. */
+    public void onVote(PeerId author, Subject vote, Holder holder) {
+        announced.onVote(vote);
+        onAnnounced(author, Announcement.of(vote), holder);
+    }
+
+    /** Records an announcement of a peer that is a validator. */
+    public void onAnnounced(PeerId validator, Announcement announcement, Holder holder) {
+        if (holder.isMissing(announcement)) {
+            announced.add(validator, announcement, tick, holder::isMissing);
+            arm();
+        }
+    }
+
+    /** Returns whether every validator has voted for each of the recent finalizations. */
+    public boolean isSteady() {
+        return finalizationsToAnnounce == 0;
+    }
+
+    /** Returns whether a certificate is so new that peers are probably about to form it. */
+    public boolean isNew(Certificate certificate) {
+        return certificates.stream()
+                .anyMatch(entry -> entry.certificate.subject().equals(certificate.subject()));
+    }
+
+    private static <T> void enqueue(Deque<T> queue, T entry) {
+        if (queue.size() >= CAPACITY) {
+            queue.removeFirst();
+        }
+        queue.addLast(entry);
     }
 
     private void arm() {
         // All entries share one timer. With a timer for each, every certificate would wake the replica a second time.
         if (!armed) {
             armed = true;
-            timers.arm(new Timer.Relay(), period);
+            timers.arm(new Timer.Relay(), period());
         }
     }
 
-    /**
-     * Forwards the entries that are due. The replica calls this when the timer fires.
-     *
-     * @param newest the highest finalization held; lower ones are not forwarded any more
-     * @param voted whether a validator is known to have voted for a subject
-     */
-    public void onTimer(ValidatorSet set, Optional<Certificate> newest, BiPredicate<ValidatorIndex, Subject> voted) {
+    private Duration period() {
+        return delta.dividedBy(8);
+    }
+
+    /** Announces, requests and sends what is due. The replica calls this when the timer fires. */
+    public void onTimer(Holder holder) {
         armed = false;
         tick++;
-        for (Entry entry = waiting.peekFirst(); entry != null && entry.tick() + DUE_TICKS <= tick; ) {
-            waiting.removeFirst();
-            forward(entry, set, newest, voted);
-            entry = waiting.peekFirst();
+        long roundTrip = delay.roundTrip(delta).toNanos() / period().toNanos();
+        // A request is given at least the rest of its tick to be answered.
+        announced.onTick(tick, roundTrip + 1, holder::isMissing);
+        announce(holder);
+        while (!proposals.isEmpty() && proposals.getFirst().tick() + DUE_TICKS <= tick) {
+            forward(proposals.removeFirst(), holder);
         }
-        if (!waiting.isEmpty()) {
+        for (HeldCertificate entry : certificates) {
+            if (entry.tick + DUE_TICKS == tick) {
+                send(entry, holder, peer -> !takesAnnouncements(peer, entry.certificate, holder));
+            }
+        }
+        while (!certificates.isEmpty() && certificates.getFirst().tick + DUE_TICKS + roundTrip <= tick) {
+            sendEarly(certificates.removeFirst(), holder);
+        }
+        if (!proposals.isEmpty() || !certificates.isEmpty() || !announced.isIdle()) {
             arm();
         }
     }
 
-    private void forward(
-            Entry entry, ValidatorSet set, Optional<Certificate> newest, BiPredicate<ValidatorIndex, Subject> voted) {
-        if (entry instanceof Entry.OfCertificate of) {
-            Certificate certificate = of.certificate();
-            boolean superseded = certificate.kind() == VoteKind.FINALIZE
-                    && newest.map(other -> other.round().isAfter(certificate.round()))
-                            .orElse(false);
-            for (PeerId peer : peers.all()) {
-                if (!superseded && !peers.hasOrIsPast(peer, certificate)) {
-                    network.send(peer, new Message.CertificateMessage(certificate));
-                }
+    /** Sends the certificates that peers have still not shown. The replica calls this in each of its ticks. */
+    public void onTick(Holder holder) {
+        replicaTick++;
+        while (!late.isEmpty() && late.getFirst().replicaTick() + LATE_REPLICA_TICKS <= replicaTick) {
+            send(late.removeFirst().held(), holder, peer -> true);
+        }
+    }
+
+    /** Sends a status if this replica holds a certificate that none of its votes has announced. */
+    private void announce(Holder holder) {
+        // consensus.md, Relay: while all validators vote to finalize, each forms the finalizations itself.
+        if (holder.self().isPresent()
+                && certificates.stream()
+                        .anyMatch(entry -> !entry.announced
+                                && !(entry.certificate.kind() == VoteKind.FINALIZE && isSteady())
+                                && !isSuperseded(entry.certificate, holder))) {
+            holder.broadcastStatus();
+            certificates.forEach(entry -> entry.announced = true);
+        }
+    }
+
+    /** Returns whether this replica and a peer are both validators in the epoch of a certificate, which still lasts. */
+    private boolean takesAnnouncements(PeerId peer, Certificate certificate, Holder holder) {
+        return holder.self().isPresent()
+                && certificate.round().epoch().equals(holder.epoch())
+                && peers.validator(peer, holder.set()).isPresent();
+    }
+
+    private void sendEarly(HeldCertificate entry, Holder holder) {
+        Certificate certificate = entry.certificate;
+        if (holder.self().isEmpty() || !certificate.round().epoch().equals(holder.epoch())) {
+            send(entry, holder, peer -> true);
+            return;
+        }
+        ValidatorSet set = holder.set();
+        ValidatorIndex self = holder.self().get();
+        boolean unanimous = false;
+        if (certificate.kind() == VoteKind.FINALIZE) {
+            unanimous = ownFinalizeVotes.contains(certificate.subject())
+                    && peers.haveAllVoted(certificate.subject(), set, self);
+            finalizationsToAnnounce = unanimous ? Math.max(0, finalizationsToAnnounce - 1) : ANNOUNCED_FINALIZATIONS;
+        }
+        if (!unanimous) {
+            // Nobody can request a certificate that was not announced, so its holder cannot leave it to others.
+            send(
+                    entry,
+                    holder,
+                    peer -> !entry.announced
+                            || peers.validator(peer, set)
+                                    .filter(receiver -> isEarlySender(self, receiver, certificate, set))
+                                    .isPresent());
+        }
+        enqueue(late, new LateCertificate(replicaTick, entry));
+    }
+
+    /** The early senders differ for each receiver and view, so that the work is spread over all validators. */
+    private static boolean isEarlySender(
+            ValidatorIndex sender, ValidatorIndex receiver, Certificate certificate, ValidatorSet set) {
+        int others = Math.max(1, set.size() - 1);
+        int distance = Math.floorMod(sender.number() - receiver.number(), set.size());
+        return Math.floorMod(distance - certificate.view().number(), others) < EARLY_SENDERS;
+    }
+
+    private static boolean isSuperseded(Certificate certificate, Holder holder) {
+        return certificate.kind() == VoteKind.FINALIZE
+                && holder.newest()
+                        .filter(other -> other.round().isAfter(certificate.round()))
+                        .isPresent();
+    }
+
+    /** Sends a certificate to those of the receivers that have not shown it, and to each only once. */
+    private void send(HeldCertificate entry, Holder holder, Predicate<PeerId> receivers) {
+        if (isSuperseded(entry.certificate, holder)) {
+            return;
+        }
+        Message message = new Message.CertificateMessage(entry.certificate);
+        for (PeerId peer : peers.all()) {
+            if (receivers.test(peer) && !peers.hasOrIsPast(peer, entry.certificate) && entry.sentTo.add(peer)) {
+                network.send(peer, message);
             }
-        } else if (entry instanceof Entry.OfProposal of) {
-            Subject subject = of.proposal().vote().subject();
-            if (!voted.test(of.nextLeader(), subject)) {
-                peers.of(of.nextLeader(), set)
-                        .filter(peer -> peers.validator(peer, set)
-                                .filter(of.proposal().vote().validator()::equals)
-                                .isEmpty())
-                        .ifPresent(peer ->
-                                network.send(peer, new Message.ProposalMessage(of.proposal(), Optional.empty())));
-            }
+        }
+    }
+
+    private void forward(NewProposal entry, Holder holder) {
+        ValidatorSet set = holder.set();
+        Proposal proposal = entry.proposal();
+        if (!holder.hasVoted(entry.nextLeader(), proposal.vote().subject())) {
+            peers.of(entry.nextLeader(), set)
+                    .filter(peer -> peers.validator(peer, set)
+                            .filter(proposal.vote().validator()::equals)
+                            .isEmpty())
+                    .ifPresent(peer -> network.send(peer, new Message.ProposalMessage(proposal, Optional.empty())));
         }
     }
 }

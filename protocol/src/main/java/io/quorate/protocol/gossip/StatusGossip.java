@@ -13,6 +13,7 @@ import io.quorate.protocol.types.VoteKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -31,9 +32,15 @@ public final class StatusGossip {
     private static final int BYTES_PER_MESSAGE = 16 * 1024;
 
     private final Peers peers;
+    private final Predicate<Certificate> isNew;
 
-    /** Creates the status gossip of a replica with these peers. */
-    public StatusGossip(Peers peers) {
+    /**
+     * Creates the status gossip of a replica with these peers.
+     *
+     * @param isNew whether a certificate is left out of answers, because the relay still takes care of it
+     */
+    public StatusGossip(Peers peers, Predicate<Certificate> isNew) {
+        this.isNew = isNew;
         this.peers = peers;
     }
 
@@ -43,9 +50,24 @@ public final class StatusGossip {
                 state.round(),
                 state.head().height(),
                 state.finalized(),
-                state.holdings(Status.MAX_VIEWS),
+                state.holdings(Status.MAX_VIEWS).stream()
+                        .map(StatusGossip::withoutCertifiedVotes)
+                        .toList(),
                 peers.connected(state.epoch().set(), state.self()),
                 dissent);
+    }
+
+    /** Leaves out the lists of voters that a certificate has replaced, since only those grow with the set. */
+    private static ViewHoldings withoutCertifiedVotes(ViewHoldings held) {
+        return new ViewHoldings(
+                held.view(),
+                held.notarized(),
+                held.nullified(),
+                held.finalized(),
+                held.hasBlock(),
+                held.votes().stream()
+                        .filter(votes -> !Peers.has(held, votes.subject().kind()))
+                        .toList());
     }
 
     /**
@@ -73,7 +95,8 @@ public final class StatusGossip {
             return;
         }
         if (theirs.finalizedRound().compareTo(state.finalized()) < 0) {
-            newest.ifPresent(certificate -> peer.accept(new Message.CertificateMessage(certificate)));
+            newest.filter(isNew.negate())
+                    .ifPresent(certificate -> peer.accept(new Message.CertificateMessage(certificate)));
         }
         int budget = MAX_RESPONSE_MESSAGES;
         View from = max(theirs.finalizedRound(), state.finalized());
@@ -96,7 +119,7 @@ public final class StatusGossip {
                 .findFirst();
         for (Certificate certificate : state.certificates(held.view())) {
             boolean has = their.map(view -> Peers.has(view, certificate.kind())).orElse(false);
-            if (!has && sent < budget) {
+            if (!has && sent < budget && !isNew.test(certificate)) {
                 peer.accept(new Message.CertificateMessage(certificate));
                 sent += 1 + certificate.signatureBytes() / BYTES_PER_MESSAGE;
             }
@@ -110,7 +133,9 @@ public final class StatusGossip {
             // others, and would get them again and again.
             boolean advertised =
                     held.votes().stream().anyMatch(holding -> holding.subject().equals(vote.subject()));
-            if (useful && advertised && sent < budget && !hasVote(their, vote)) {
+            boolean certifiedThere =
+                    their.filter(view -> Peers.has(view, vote.subject().kind())).isPresent();
+            if (useful && advertised && !certifiedThere && sent < budget && !hasVote(their, vote)) {
                 peer.accept(new Message.VoteMessage(vote));
                 sent++;
             }

@@ -8,13 +8,15 @@
  *
  * <pre>
  *   Peers          the connected peers, and what each is known to hold
- *   Relay          forwards certificates and proposals to peers that may lack them
+ *   Relay          announces certificates, and sends them and proposals to peers that may lack them
+ *   AnnouncedCertificates  requests the certificates that others have announced
  *   Forwarder      sends transactions and evidence, within the LinkBudget of each peer
  *   SentBlocks     keeps a large block from being sent twice to a peer in a short time
  *   Reputation     decides what a fault costs a peer; unlike the others it is thread-safe
  *   HistoryRelay   forwards the history requests of starting validators, and the responses
  *   Fetcher        requests missing blocks and certificates, from one peer after another
  *   StatusGossip   builds this replica's status, and answers those of peers
+ *   StatusSchedule decides which peers get a periodic status
  *   Standstill     repeats messages when nothing becomes final
  *   CatchUp        downloads finalized blocks by height when peers are ahead
  *   RequestServer  answers the requests of peers

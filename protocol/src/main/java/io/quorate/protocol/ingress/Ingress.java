@@ -179,6 +179,10 @@ public final class Ingress {
     }
 
     private boolean isKnown(Message message) {
+        if (message instanceof Message.StatusMessage shown) {
+            return !shown.status().round().isAfter(replica.round())
+                    && !shown.status().finalizedRound().isAfter(replica.finalized());
+        }
         return message instanceof Message.EvidenceMessage accusation
                 ? replica.knows(accusation.evidence())
                 : certified(message).filter(replica::holds).isPresent();

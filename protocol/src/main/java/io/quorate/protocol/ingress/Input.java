@@ -116,7 +116,7 @@ public sealed interface Input {
      * A peer's message that {@link Ingress} accepted.
      *
      * @param known whether the replica had the certificate of the message's subject already, or knew the offence that
-     *     the message proves
+     *     the message proves; of a status, whether the replica had come as far as its sender
      */
     record Received(PeerId from, Message message, boolean known, Content content) implements Input {
         /** Returns whether the message only repeats what the replica knows. It was not verified. */
@@ -129,8 +129,9 @@ public sealed interface Input {
          * with the next tick at the latest.
          */
         public boolean isUrgent() {
-            // In an idle network most messages are statuses, and their answers can wait.
-            return !isRepeated() && !(message instanceof Message.StatusMessage);
+            // In an idle network most messages are statuses, and their answers can wait. A status that announces a
+            // missing certificate cannot (consensus.md, Relay).
+            return !isRepeated() && !(known && message instanceof Message.StatusMessage);
         }
 
         @Override

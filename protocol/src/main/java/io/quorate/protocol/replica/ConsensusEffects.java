@@ -267,6 +267,7 @@ final class ConsensusEffects implements Effects {
     public boolean cast(Subject subject, Consumer<Vote> signed) {
         return sign(subject, Optional.empty(), vote -> {
             outbox.broadcast(new Message.VoteMessage(vote));
+            relay.onOwnVote(subject);
             outbox.afterSync(() -> observer.cast(vote));
             signed.accept(vote);
         });
@@ -276,6 +277,7 @@ final class ConsensusEffects implements Effects {
     public boolean propose(Block block, Subject subject, Optional<Certificate> entry, Consumer<Vote> signed) {
         return sign(subject, Optional.of(block.header()), vote -> {
             resend(new Proposal(block, vote), entry);
+            relay.onOwnVote(subject);
             outbox.afterSync(() -> observer.proposed(subject.round(), vote.validator(), block));
             outbox.afterSync(() -> observer.cast(vote));
             signed.accept(vote);

@@ -4,6 +4,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.gossip.Announcement;
 import io.quorate.protocol.gossip.CatchUp;
 import io.quorate.protocol.gossip.Fetcher;
 import io.quorate.protocol.gossip.Forwarder;
@@ -13,6 +14,7 @@ import io.quorate.protocol.gossip.RequestServer;
 import io.quorate.protocol.gossip.SentBlocks;
 import io.quorate.protocol.gossip.Standstill;
 import io.quorate.protocol.gossip.StatusGossip;
+import io.quorate.protocol.gossip.StatusSchedule;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.CheckedProposal;
 import io.quorate.protocol.ingress.EpochSets;
@@ -30,6 +32,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
@@ -83,6 +86,8 @@ public final class Replica implements Ingress.Knowledge {
     private final Outbox outbox;
     private final Peers peers = new Peers();
     private final Relay relay;
+    private final Relay.Holder holder = new RelayHolder();
+    private final StatusSchedule statusSchedule = new StatusSchedule(peers);
     private final Forwarder forwarder;
     private final Fetcher fetcher;
     private final StatusGossip statusGossip;
@@ -98,8 +103,8 @@ public final class Replica implements Ingress.Knowledge {
     private final RequestServer requests;
     private final List<PeerId> newPeers = new ArrayList<>();
     private BlockTime now = BlockTime.EPOCH;
-    /** Whether the last tick sent a status. Only every second tick does, so that an idle network costs little. */
-    private boolean statusSent;
+    /** Whether the last tick ended a period of the {@link StatusSchedule}, as every second tick does. */
+    private boolean statusPeriodEnded;
 
     /**
      * Creates a replica. If the store is empty, the genesis block is written first.
@@ -123,10 +128,10 @@ public final class Replica implements Ingress.Knowledge {
 
         this.halt = new Halt(config.haltHeight());
         Duration delta = rules.parameters().delta();
-        this.relay = new Relay(peers, outbox, replicaPorts.timers(), delta);
+        this.relay = new Relay(peers, outbox, replicaPorts.timers(), () -> now, delta);
         this.fetcher = new Fetcher(
                 peers, peer -> peers.validator(peer, set()).isPresent(), outbox, replicaPorts.timers(), delta);
-        this.statusGossip = new StatusGossip(peers);
+        this.statusGossip = new StatusGossip(peers, relay::isNew);
         this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
         this.catchUp = new CatchUp(
                 peers,
@@ -589,6 +594,7 @@ public final class Replica implements Ingress.Knowledge {
         peers.validator(from, set()).filter(vote.validator()::equals).ifPresent(author -> {
             consensus.onHeartbeat(author);
             peers.recordOwnVote(from, vote.subject());
+            relay.onVote(from, vote.subject(), holder);
         });
         if (byAuthor) {
             outbox.afterStep(() -> replicaPorts.observer().heard(vote));
@@ -634,6 +640,7 @@ public final class Replica implements Ingress.Knowledge {
     private void recordAuthor(PeerId from, Vote vote) {
         if (isAuthor(from, vote)) {
             peers.recordOwnVote(from, vote.subject());
+            relay.onVote(from, vote.subject(), holder);
         }
     }
 
@@ -822,6 +829,9 @@ public final class Replica implements Ingress.Knowledge {
         peers.record(from, status);
         peers.validator(from, set())
                 .ifPresent(index -> halt.onStatus(set().get(index).key(), status));
+        if (peers.validator(from, set()).isPresent()) {
+            Announcement.of(status).forEach(announcement -> relay.onAnnounced(from, announcement, holder));
+        }
         requests.onStatus(from, status, effects.newest());
     }
 
@@ -867,8 +877,7 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onRelay() {
-            ConsensusState state = state();
-            relay.onTimer(set(), effects.newest(), (validator, subject) -> hasVoted(state, validator, subject));
+            relay.onTimer(holder);
         }
 
         @Override
@@ -887,12 +896,64 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    private static boolean hasVoted(ConsensusState state, ValidatorIndex validator, Subject subject) {
-        return state.self().filter(validator::equals).isPresent()
-                || !subject.round().equals(state.round())
-                || state.votes(subject.view()).stream()
-                        .anyMatch(vote -> vote.validator().equals(validator)
-                                && vote.subject().kind() == VoteKind.NOTARIZE);
+    /** Shows this replica to its relay. */
+    private final class RelayHolder implements Relay.Holder {
+        @Override
+        public Epoch epoch() {
+            return round().epoch();
+        }
+
+        @Override
+        public ValidatorSet set() {
+            return Replica.this.set();
+        }
+
+        @Override
+        public Optional<ValidatorIndex> self() {
+            return state().self();
+        }
+
+        @Override
+        public Optional<Certificate> newest() {
+            return effects.newest();
+        }
+
+        @Override
+        public boolean hasVoted(ValidatorIndex validator, Subject subject) {
+            return self().filter(validator::equals).isPresent()
+                    || !subject.round().equals(round())
+                    || state().votes(subject.view()).stream()
+                            .anyMatch(vote -> vote.validator().equals(validator)
+                                    && vote.subject().kind() == VoteKind.NOTARIZE);
+        }
+
+        @Override
+        public boolean isMissing(Announcement announcement) {
+            return announcement.isMissingIn(state()) && effects.rules().isSupported();
+        }
+
+        @Override
+        public void broadcastStatus() {
+            // The dissent is left to the periodic status, because each peer searches its votes for every entry.
+            outbox.broadcast(new Message.StatusMessage(statusGossip.of(state(), List.of())));
+        }
+    }
+
+    private void sendPeriodicStatus(ConsensusState state) {
+        Status status = statusGossip.of(state, consensus.dissent());
+        Message message = new Message.StatusMessage(status);
+        boolean steady = relay.isSteady()
+                && state.self().isPresent()
+                && !halt.isAt(state.head().height());
+        if (statusSchedule.isDueForAll(status, steady)) {
+            outbox.broadcast(message);
+            return;
+        }
+        for (PeerId peer : peers.all()) {
+            if (statusSchedule.isAlwaysDue(peer, set())) {
+                outbox.send(peer, message);
+            }
+        }
     }
 
     private void tick() {
@@ -902,10 +963,11 @@ public final class Replica implements Ingress.Knowledge {
         // because a replica that is still in an old epoch may get no other input.
         consensus.onTick();
         ConsensusState state = state();
-        statusSent = !statusSent;
-        if (statusSent) {
-            outbox.broadcast(new Message.StatusMessage(statusGossip.of(state, consensus.dissent())));
+        statusPeriodEnded = !statusPeriodEnded;
+        if (statusPeriodEnded) {
+            sendPeriodicStatus(state);
         }
+        relay.onTick(holder);
         if (effects.rules().isSupported()) {
             standstill.onTick(state, effects.newest());
             catchUp.onTick(head().height(), set());

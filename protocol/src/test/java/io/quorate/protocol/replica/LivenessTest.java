@@ -24,6 +24,8 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -44,6 +46,29 @@ class LivenessTest {
 
     private int[] others() {
         return IntStream.range(0, chain.set.size()).filter(i -> i != solo.self).toArray();
+    }
+
+    private Message statusOf(long view) {
+        return new Message.StatusMessage(
+                new Status(round(view), Height.ZERO, round(0), List.of(), Signers.none(chain.set.size())));
+    }
+
+    @Test
+    void onlyAStatusThatAnnouncesAMissingCertificateWakesTheReplica() {
+        solo.start();
+
+        assertThat(solo.isUrgent(others()[0], statusOf(1))).isFalse();
+        assertThat(solo.isUrgent(others()[0], statusOf(2))).isTrue();
+    }
+
+    @Test
+    void aCertificateThatTwoValidatorsAnnounceIsRequestedOnce() {
+        solo.start();
+        solo.from(others()[0], statusOf(2)).from(others()[1], statusOf(2));
+
+        solo.fire(Timer.Relay.class).fire(Timer.Relay.class);
+
+        assertThat(solo.sent(Message.VoteRequest.class)).containsExactly(new Message.VoteRequest(round(1)));
     }
 
     @Test

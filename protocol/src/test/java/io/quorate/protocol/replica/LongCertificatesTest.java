@@ -39,6 +39,8 @@ class LongCertificatesTest {
                     .toList();
             solo.from(0, new Message.CertificateMessage(new Certificate(plain.subject(), plain.signers(), padded)));
         }
+        // Answers to a status leave out the certificates that the relay still takes care of.
+        IntStream.range(0, 11).forEach(tick -> solo.fire(Timer.Relay.class));
         solo.fire(Timer.Tick.class).fire(Timer.Tick.class);
         solo.sent.clear();
     }

@@ -245,6 +245,13 @@ final class Solo implements Network {
                 .toArray(Input[]::new);
     }
 
+    /** Returns whether a peer's message would wake the replica. */
+    boolean isUrgent(int peer, Message message) {
+        return ((Input.Received)
+                        ingress.orElseThrow().receive(peer(peer), message).orElseThrow())
+                .isUrgent();
+    }
+
     Solo votes(Subject subject, int... validators) {
         for (int validator : validators) {
             from(validator, new Message.VoteMessage(chain.vote(validator, subject)));

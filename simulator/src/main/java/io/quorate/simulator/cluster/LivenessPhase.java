@@ -102,8 +102,11 @@ final class LivenessPhase {
         Scenario scenario = world.scenario();
         long delta = 1_000 * scenario.chain().deltaMillis();
         long delay = SimulatedNetwork.slowestMicros(scenario.conditions().delays());
-        // consensus.md, Relay and Fetch: the certificate, then the block, requested from one peer after the other
-        long entering = 3 * delta / 8 + delay + SLACK_MICROS;
+        // consensus.md, Relay and Fetch: the announcement, the request and the certificate; then the block, requested
+        // from one peer after the other. A false announcement postpones the request by a measured round trip, and a
+        // finalization may follow its notarization by two delays.
+        long postponed = scenario.faulty().isEmpty() ? 0 : delta / 8 + 4 * delay;
+        long entering = 3 * delta / 8 + 3 * delay + postponed + SLACK_MICROS;
         int nodes = scenario.nodes();
         return new ProgressCheck(entering, entering + (nodes + 1) * delta / 2 + (nodes + 2) * delay);
     }

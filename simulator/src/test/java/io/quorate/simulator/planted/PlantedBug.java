@@ -145,7 +145,7 @@ public enum PlantedBug {
     LIVE_LEADERS_SKIPPED(
             "an active leader is skipped like a dead one",
             advise("protocol.consensus.ActivityTracker", "isSilent", PlantedAdvice.Yes.class)),
-    RELAY_OFF("certificates are not passed on", advise("protocol.gossip.Relay", "forward", PlantedAdvice.Skip.class)),
+    RELAY_OFF("certificates are not passed on", advise("protocol.gossip.Relay", "onTimer", PlantedAdvice.Skip.class)),
     FETCH_OFF(
             "missing blocks and certificates are not requested",
             advise("protocol.gossip.Fetcher", "sendRequest", PlantedAdvice.Skip.class)),

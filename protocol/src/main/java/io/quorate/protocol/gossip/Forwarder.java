@@ -38,6 +38,9 @@ public final class Forwarder {
     private final Network network;
     private final Map<PeerId, Link> links = new TreeMap<>();
 
+    /** The links on which something may wait. Most steps send nothing, and must not visit every link. */
+    private final Map<PeerId, Link> busy = new TreeMap<>();
+
     private static final class Link {
         private final LinkBudget budget = new LinkBudget();
         private final Set<Evidence> evidence = new LinkedHashSet<>();
@@ -83,7 +86,12 @@ public final class Forwarder {
     }
 
     private Optional<Link> link(PeerId peer) {
-        return peers.has(peer) ? Optional.of(links.computeIfAbsent(peer, first -> new Link())) : Optional.empty();
+        if (!peers.has(peer)) {
+            return Optional.empty();
+        }
+        Link link = links.computeIfAbsent(peer, first -> new Link());
+        busy.put(peer, link);
+        return Optional.of(link);
     }
 
     /**
@@ -111,7 +119,7 @@ public final class Forwarder {
     /** Sends what the budgets allow. Call this at the end of each step. */
     public void flush(BlockTime now, Predicate<TransactionId> isPending) {
         List<Message> earlier = List.of();
-        for (Map.Entry<PeerId, Link> entry : links.entrySet()) {
+        for (Map.Entry<PeerId, Link> entry : busy.entrySet()) {
             if (entry.getValue().isIdle()) {
                 continue;
             }
@@ -120,6 +128,7 @@ public final class Forwarder {
             earlier = due.equals(earlier) ? earlier : due;
             earlier.forEach(message -> network.send(entry.getKey(), message));
         }
+        busy.values().removeIf(Link::isIdle);
     }
 
     private static List<Message> due(Link link, BlockTime now, Predicate<TransactionId> isPending) {
@@ -160,5 +169,6 @@ public final class Forwarder {
     /** Drops what waits for a peer that has disconnected. */
     public void disconnected(PeerId peer) {
         links.remove(peer);
+        busy.remove(peer);
     }
 }

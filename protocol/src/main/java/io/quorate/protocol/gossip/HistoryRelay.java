@@ -83,6 +83,10 @@ public final class HistoryRelay {
         requests.put(query.validator(), fresh);
         // The request also goes to every other node with the author's key, because that is how a doppelganger is found.
         Set<PeerId> to = new TreeSet<>(peers.notConnectedTo(author.get(), set, round));
+        // A validator's first status is still on its way. If it turns out to need this relay, it gets the next attempt.
+        // Otherwise validators that start together would each forward every request to all others.
+        to.removeIf(peer ->
+                peers.status(peer).isEmpty() && peers.validator(peer, set).isPresent());
         to.addAll(peers.allOf(author.get(), set));
         to.remove(from);
         to.forEach(peer -> network.send(peer, request));

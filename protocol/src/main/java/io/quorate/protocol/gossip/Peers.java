@@ -20,10 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The connected peers, with their last status and the certificates that each is known to hold. */
 public final class Peers {
     private final TreeMap<PeerId, Peer> peers = new TreeMap<>();
+    /** The peers that have proved a consensus key, by that key. */
+    private final Map<PublicKey, TreeSet<PeerId>> byKey = new TreeMap<>();
     /** For each epoch, the number of peers that report a connection to all of its validators. */
     private final Map<Epoch, Integer> fullyConnected = new TreeMap<>();
 
@@ -65,14 +68,11 @@ public final class Peers {
     /** Adds a peer that has connected. The key is the consensus key that the peer has proved to hold, if any. */
     public void connected(PeerId id, Optional<PublicKey> validator) {
         Peer fresh = new Peer(validator);
-        Optional.ofNullable(peers.put(id, fresh)).ifPresent(this::forget);
+        disconnected(id);
+        peers.put(id, fresh);
+        validator.ifPresent(
+                key -> byKey.computeIfAbsent(key, first -> new TreeSet<>()).add(id));
         countedIn.flatMap(fresh::index).ifPresent(index -> counted.set(index.number()));
-    }
-
-    /** Removes a peer from the counts. */
-    private void forget(Peer gone) {
-        setFullyConnected(gone, Optional.empty());
-        countedIn = Optional.empty();
     }
 
     private void setFullyConnected(Peer peer, Optional<Epoch> in) {
@@ -84,7 +84,13 @@ public final class Peers {
 
     /** Removes a peer that has disconnected. */
     public void disconnected(PeerId id) {
-        Optional.ofNullable(peers.remove(id)).ifPresent(this::forget);
+        Peer gone = peers.remove(id);
+        if (gone != null) {
+            setFullyConnected(gone, Optional.empty());
+            countedIn = Optional.empty();
+            gone.validator.ifPresent(
+                    key -> byKey.computeIfPresent(key, (same, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids));
+        }
     }
 
     /** Returns all connected peers, in the order of their ids. */
@@ -104,20 +110,14 @@ public final class Peers {
 
     /** Returns the peer of a validator, if that is directly connected. */
     public Optional<PeerId> of(ValidatorIndex validator, ValidatorSet set) {
-        for (Map.Entry<PeerId, Peer> entry : peers.entrySet()) {
-            if (entry.getValue().is(validator, set)) {
-                return Optional.of(entry.getKey());
-            }
-        }
-        return Optional.empty();
+        return allOf(validator, set).stream().findFirst();
     }
 
     /** Returns all peers with a validator's key. There are several if several nodes run with that key. */
     List<PeerId> allOf(ValidatorIndex validator, ValidatorSet set) {
-        return peers.entrySet().stream()
-                .filter(entry -> entry.getValue().is(validator, set))
-                .map(Map.Entry::getKey)
-                .toList();
+        TreeSet<PeerId> ids =
+                set.contains(validator) ? byKey.get(set.get(validator).key()) : null;
+        return ids == null ? List.of() : List.copyOf(ids);
     }
 
     /** Returns the validators of a set that are directly connected, {@code self} included. */

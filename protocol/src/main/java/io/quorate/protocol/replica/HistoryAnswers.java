@@ -7,10 +7,10 @@ import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -26,6 +26,11 @@ final class HistoryAnswers {
 
     private int attempt;
 
+    /** The result of {@link #counted}, which is needed after each answer, and so is not computed anew for each. */
+    private Optional<Count> count = Optional.empty();
+
+    private record Count(ValidatorSet set, Round finalized, Signers validators) {}
+
     /**
      * What one validator has answered so far.
      *
@@ -38,6 +43,7 @@ final class HistoryAnswers {
     void begin(BlockTime now) {
         started = now;
         byResponder.clear();
+        count = Optional.empty();
     }
 
     /** Returns the time at which this validator began to ask. */
@@ -78,7 +84,22 @@ final class HistoryAnswers {
         if (!before.complete() && advances && !answer.query().above().isAfter(before.upTo())) {
             byResponder.put(
                     answer.responder(), new AnswerProgress(answer.complete(), answer.upTo(), answer.finalized()));
+            count = count.map(known -> with(known, answer.responder()));
         }
+    }
+
+    private Count with(Count known, PublicKey responder) {
+        AnswerProgress one = byResponder.get(responder);
+        // An answer omits the votes up to its sender's last final round. It counts only when that round is final
+        // here too, because this validator then signs nothing in the rounds that were omitted.
+        if (one == null || !one.complete() || one.finalized().isAfter(known.finalized())) {
+            return known;
+        }
+        return known.set()
+                .indexOf(responder)
+                .map(index -> new Count(
+                        known.set(), known.finalized(), known.validators().with(index)))
+                .orElse(known);
     }
 
     /** Returns whether a validator has answered completely. */
@@ -95,15 +116,16 @@ final class HistoryAnswers {
     /** Returns the validators of the current set whose answers count. */
     Signers counted(ConsensusState consensus) {
         ValidatorSet set = consensus.epoch().set();
-        Signers counted = Signers.none(set.size());
-        for (ValidatorIndex index : set.indexes()) {
-            AnswerProgress one = byResponder.get(set.get(index).key());
-            // An answer omits the votes up to its sender's last final round. It counts only when that round is final
-            // here too, because this validator then signs nothing in the rounds that were omitted.
-            if (one != null && one.complete() && !one.finalized().isAfter(consensus.finalized())) {
-                counted = counted.with(index);
-            }
+        Optional<Count> known =
+                count.filter(one -> one.set().equals(set) && one.finalized().equals(consensus.finalized()));
+        if (known.isPresent()) {
+            return known.get().validators();
         }
-        return counted;
+        Count fresh = new Count(set, consensus.finalized(), Signers.none(set.size()));
+        for (PublicKey responder : byResponder.keySet()) {
+            fresh = with(fresh, responder);
+        }
+        count = Optional.of(fresh);
+        return fresh.validators();
     }
 }

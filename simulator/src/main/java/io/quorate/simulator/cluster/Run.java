@@ -179,7 +179,7 @@ public final class Run {
 
     /**
      * Number of blocks that must become final after the network healed: fewer in large clusters, where a view takes
-     * millions of messages.
+     * many thousands of messages.
      */
     public static long blocksAfterHeal(Scenario scenario) {
         return isLargeCluster(scenario) ? BLOCKS_AFTER_HEAL_IN_LARGE_CLUSTER : BLOCKS_AFTER_HEAL;

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /** Decides which nodes connect to each other, and connects them. */
 final class Topology {
     /** Clusters with more nodes than this are large: all nodes connect in one step, and runs are shorter. */
-    static final int LARGE_CLUSTER = 100;
+    static final int LARGE_CLUSTER = 50;
 
     private final List<SimulatedNode> nodes;
     /** For each twin, the validators that it does not connect to. */

@@ -62,8 +62,8 @@ public final class RoundSummaryText {
                 + ", tolerates " + tolerated + " Byzantine" + unit + " (3f+1 = " + (3 * tolerated + 1)
                 + " at least), seed " + scenario.seed()));
         if (Run.isLargeCluster(scenario)) {
-            lines.addAll(
-                    wrap("A cluster of this size sends millions of messages per view: once the network has healed, "
+            lines.addAll(wrap(
+                    "A cluster of this size sends many thousands of messages per view: once the network has healed, "
                             + Run.blocksAfterHeal(scenario) + " more blocks must become final, not "
                             + Run.BLOCKS_AFTER_HEAL + "."));
         }

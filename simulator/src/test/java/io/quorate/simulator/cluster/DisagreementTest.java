@@ -127,7 +127,7 @@ class DisagreementTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 4", "2, 4", "3, 7"})
+    @CsvSource({"1, 4", "2, 4", "4, 7"})
     void otherMembersWritesBecomeFinalAndEveryValidatorNamesMemberAndModule(long seed, int members) {
         start(seed, members);
 

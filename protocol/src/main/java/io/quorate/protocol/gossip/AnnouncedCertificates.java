@@ -3,7 +3,6 @@ package io.quorate.protocol.gossip;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
 import java.util.LinkedHashMap;
@@ -77,7 +76,9 @@ final class AnnouncedCertificates {
             if (tick < one.due() + (expected ? roundTrip : 0)) {
                 return false;
             }
-            network.send(entry.getKey().peer(), new Message.VoteRequest(one.announcement().round()));
+            network.send(
+                    entry.getKey().peer(),
+                    new Message.VoteRequest(one.announcement().round()));
             requested.putIfAbsent(one.announcement(), tick);
             return true;
         });

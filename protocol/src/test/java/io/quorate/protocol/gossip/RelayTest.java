@@ -2,29 +2,28 @@ package io.quorate.protocol.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Validator;
-import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.VotingPower;
-import io.quorate.crypto.hash.Sha256;
-import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
-import java.util.stream.IntStream;
+import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** How certificates are announced, requested and sent: consensus.md, Relay. */
@@ -99,7 +98,8 @@ class RelayTest {
     private void connectValidators() {
         holder.self = Optional.of(new ValidatorIndex(0));
         for (int i = 1; i < VALIDATORS; i++) {
-            peers.connected(validator(i), Optional.of(SET.get(new ValidatorIndex(i)).key()));
+            peers.connected(
+                    validator(i), Optional.of(SET.get(new ValidatorIndex(i)).key()));
         }
     }
 

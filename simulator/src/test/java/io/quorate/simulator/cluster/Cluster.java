@@ -133,7 +133,8 @@ final class Cluster implements RunObserver {
         long end = world.queue().now() + atMost.toMillis() * 1_000;
         while (!condition.getAsBoolean()) {
             assertThat(world.queue().next())
-                    .as(() -> "seed %s: not within %s; %s".formatted(world.scenario().seed(), atMost, describe()))
+                    .as(() -> "seed %s: not within %s; %s"
+                            .formatted(world.scenario().seed(), atMost, describe()))
                     .isLessThanOrEqualTo(end);
             world.queue().step();
         }

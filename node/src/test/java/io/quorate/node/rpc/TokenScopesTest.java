@@ -93,7 +93,9 @@ class TokenScopesTest {
                 .noneMatch(name -> name.startsWith("token.") || name.startsWith("node.") || name.endsWith(".submit"));
         Set<String> submits = allowedMethods("writer");
         assertThat(submits.containsAll(reads) && submits.removeAll(reads)).isTrue();
-        assertThat(submits).contains("tx.submit").allMatch(name -> name.endsWith(".submit"));
+        assertThat(submits)
+                .containsExactly(
+                        "member.submit", "system.quorum.relay_vote", "system.quorum.relay_withdrawal", "tx.submit");
         Set<String> votes = allowedMethods("ci");
         assertThat(votes.containsAll(reads) && votes.removeAll(reads)).isTrue();
         assertThat(votes)

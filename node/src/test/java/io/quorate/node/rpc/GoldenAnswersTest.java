@@ -58,6 +58,10 @@ class GoldenAnswersTest {
     /** Hashes, keys and longer bytes: many are random. */
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{64,}");
 
+    /** The SSH form of a key, and its fingerprint. The keys that the node generates for its instances are random. */
+    private static final Pattern SSH_KEY =
+            Pattern.compile("AAAAC3NzaC1lZDI1NTE5[A-Za-z0-9+/]{48}|SHA256:[A-Za-z0-9+/]{43}");
+
     /** A proof's siblings, and the other leaf where a key would be. Both depend on random keys. */
     private static final Pattern SIBLINGS = Pattern.compile("\"siblings\":\\[[^]]*](,\"other\":\\{[^}]*})?");
 
@@ -117,6 +121,9 @@ class GoldenAnswersTest {
                 .body();
         String line =
                 method + " " + params + "\n    " + SIBLINGS.matcher(answer).replaceAll("\"siblings\":[]") + "\n";
+        line = SSH_KEY.matcher(line)
+                .replaceAll(
+                        found -> names.computeIfAbsent(found.group(), key -> "<SSH form, " + (names.size() + 1) + ">"));
         transcript.append(HEX.matcher(line.replace(BUILD, "<this build>"))
                 .replaceAll(found -> names.computeIfAbsent(
                         found.group(), hex -> "<" + hex.length() / 2 + " bytes, " + (names.size() + 1) + ">")));

@@ -5,6 +5,9 @@ import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.modules.approvals.Request;
+import io.quorate.modules.approvals.VoteSignature;
+import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.DecisionRules;
@@ -124,6 +127,43 @@ public enum Workload {
         Operation operation(LedgerState state, int number) {
             return new QuorumOperation.RevealBallot(
                     instance(number), own("decision-" + number / VOTES), "value-" + number % 3, nonce(number));
+        }
+    },
+    /** Relays signed votes, {@value #VOTES} on each request. The ledger checks the SSH signature of each. */
+    CAST_SIGNED_VOTE {
+        @Override
+        void prepare(LedgerState state) {
+            openRequests(state, BLOCK / VOTES, VOTES);
+        }
+
+        @Override
+        Operation operation(LedgerState state, int number) {
+            return signed(state, number, Optional.of("approve"));
+        }
+    },
+    /** Relays signed withdrawals of such votes. */
+    WITHDRAW_VOTE {
+        @Override
+        void prepare(LedgerState state) {
+            CAST_SIGNED_VOTE.prepare(state);
+            state.run(CAST_SIGNED_VOTE.block(state));
+        }
+
+        @Override
+        Operation operation(LedgerState state, int number) {
+            return signed(state, number, Optional.empty());
+        }
+    },
+    /** Cancels requests that have four electors and no votes. */
+    CANCEL_DECISION {
+        @Override
+        void prepare(LedgerState state) {
+            openRequests(state, BLOCK, 2);
+        }
+
+        @Override
+        Operation operation(LedgerState state, int number) {
+            return new QuorumOperation.CancelDecision(own("request-" + number));
         }
     },
     /** Puts values of 32 bytes under new keys. */
@@ -303,6 +343,7 @@ public enum Workload {
     private static final int INSTANCES = Electorate.MAX_SIZE;
     private static final int VALUES = 10_000;
     private static final BlockTime COMMIT_DEADLINE = new BlockTime(60_000);
+    private static final Request REQUEST = new Request("A release", "", List.of(), Optional.empty());
 
     abstract Operation operation(LedgerState state, int number);
 
@@ -384,6 +425,28 @@ public enum Workload {
                 new BallotRule.Secret(COMMIT_DEADLINE, COMMIT_DEADLINE.plus(Duration.ofHours(1))));
         state.run(transactions(
                 state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision(own("decision-" + number), rules)));
+    }
+
+    /** Each request lists its voters and as many others, so that their votes leave it open. */
+    private static void openRequests(LedgerState state, int count, int voters) {
+        state.run(transactions(state, count, request -> {
+            List<String> electors = IntStream.range(request * voters, (request + 2) * voters)
+                    .mapToObj(number -> instance(number % INSTANCES))
+                    .toList();
+            DecisionRules rules = new DecisionRules(
+                    new Electorate.Listed(electors),
+                    QuorumKind.SUPERMAJORITY,
+                    Weighting.EQUAL,
+                    BallotRule.withoutDeadline());
+            return new QuorumOperation.OpenDecision(own("request-" + request), rules, Optional.of(REQUEST));
+        }));
+    }
+
+    /** The signed vote of the instance with this number or, without a value, its withdrawal. */
+    private static Operation signed(LedgerState state, int number, Optional<String> value) {
+        VoteStatement statement = new VoteStatement(
+                state.chain(), own("request-" + number / VOTES), REQUEST, instance(number), value, "");
+        return QuorumOperation.relay(statement, VoteSignature.sign(LedgerState.signer(instance(number)), statement));
     }
 
     private static Operation commit(LedgerState state, int number) {

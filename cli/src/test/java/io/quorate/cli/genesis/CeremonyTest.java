@@ -47,7 +47,7 @@ class CeremonyTest {
         Genesis genesis = GenesisFile.read(directory.resolve("genesis.json"));
 
         assertThat(succeed("genesis verify @genesis.json --member @a.json"))
-                .contains("The entry of a is unchanged", genesis.chain().toString(), "block interval 1s, epoch 1h")
+                .contains("The entry of a is unchanged", genesis.chain().toString(), "block interval 5s, epoch 1h")
                 .containsPattern("validator +a +stake 100 +25.0%")
                 .containsPattern("validator +b +stake 300 +75.0%")
                 .contains("owner = [\"" + MemberFiles.owner(file("a")) + "\"]")

@@ -137,7 +137,7 @@ class DistributionTest {
             Programs.Ran ran = Programs.run(home, "", command);
 
             assertThat(ran.status()).as(ran.toString()).isZero();
-            assertThat(ran.out()).contains("decided: \"blue\"").containsPattern("painter-1 +in block [0-9]");
+            assertThat(ran.out()).contains("decided: \"blue\"").contains("APPROVED: ");
         }
     }
 }

@@ -437,7 +437,7 @@ public final class Chain implements Application {
         }
         return modules.of(state).flatMap(router -> {
             ExecutionScope scope = BlockExecutor.scope(state, transaction);
-            TransactionResult result = trial(router, scope, state, time, transaction);
+            TransactionResult result = trial(router, scope, state, time, transaction, sender);
             return spending(state, time).charge(state, sender, transaction, scope, result);
         });
     }
@@ -453,17 +453,22 @@ public final class Chain implements Application {
         if (router.isEmpty()) {
             return Optional.of(missingModule(state));
         }
-        TransactionResult result = trial(router.get(), new ExecutionScope(state), state, time, transaction);
+        Sender sender = new Senders(state).get(transaction.sender());
+        TransactionResult result = trial(router.get(), new ExecutionScope(state), state, time, transaction, sender);
         return result instanceof TransactionResult.Failed failed
                 ? Optional.of(new Rejection(failed.code(), schemas().message(failed)))
                 : Optional.empty();
     }
 
     private static TransactionResult trial(
-            Router router, ExecutionScope scope, ReadableState state, BlockTime time, Transaction transaction) {
+            Router router,
+            ExecutionScope scope,
+            ReadableState state,
+            BlockTime time,
+            Transaction transaction,
+            Sender sender) {
         BlockContext block = PastSets.trialBlock(state, PastSets.of(state).current(), time, false);
-        return new TransactionExecutor(router, scope, transaction)
-                .execute(block, new Members(state).sender(transaction.sender()));
+        return new TransactionExecutor(router, scope, transaction).execute(block, sender);
     }
 
     /**

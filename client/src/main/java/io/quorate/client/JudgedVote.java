@@ -30,4 +30,9 @@ public record JudgedVote(SignedBallot ballot, Verdict verdict) {
     public boolean counts() {
         return verdict == Verdict.COUNTS;
     }
+
+    /** Whether it counts, and is this approver's. */
+    public boolean countsFor(Approver approver) {
+        return counts() && ballot.voter().equals(approver.name());
+    }
 }

@@ -102,8 +102,7 @@ record PolicyEvaluation(
     }
 
     private boolean hasSigned(Approver approver) {
-        return votes.stream()
-                .anyMatch(vote -> vote.counts() && vote.ballot().voter().equals(approver.name()));
+        return votes.stream().anyMatch(vote -> vote.countsFor(approver));
     }
 
     private boolean canStillBeMet() {

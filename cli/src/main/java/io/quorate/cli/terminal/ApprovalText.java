@@ -25,8 +25,8 @@ import java.util.function.Function;
 public record ApprovalText(Policy policy, Expectation expected, Terminal terminal) {
     /** The sentence that follows the word APPROVED. */
     public String reason(Approval.Approved approved) {
-        int groups = policy.groupsWith(approver -> approved.votes().stream()
-                .anyMatch(vote -> vote.counts() && vote.ballot().voter().equals(approver.name())));
+        int groups =
+                policy.groupsWith(approver -> approved.votes().stream().anyMatch(vote -> vote.countsFor(approver)));
         return Quoted.of(expected.topic()) + " has valid signatures for " + Quoted.of(expected.value()) + " from "
                 + groups + " of " + policy.groups().size() + " groups; the policy requires " + policy.minGroups();
     }

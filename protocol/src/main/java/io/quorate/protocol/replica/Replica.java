@@ -593,8 +593,7 @@ public final class Replica implements Ingress.Knowledge {
         }
         peers.validator(from, set()).filter(vote.validator()::equals).ifPresent(author -> {
             consensus.onHeartbeat(author);
-            peers.recordOwnVote(from, vote.subject());
-            relay.onVote(from, vote.subject(), holder);
+            recordOwnVote(from, vote);
         });
         if (byAuthor) {
             outbox.afterStep(() -> replicaPorts.observer().heard(vote));
@@ -637,10 +636,14 @@ public final class Replica implements Ingress.Knowledge {
 
     // ---- forwarding, certificates, blocks, transactions and evidence
 
+    private void recordOwnVote(PeerId author, Vote vote) {
+        peers.recordOwnVote(author, vote.subject());
+        relay.onVote(author, vote.subject(), holder);
+    }
+
     private void recordAuthor(PeerId from, Vote vote) {
         if (isAuthor(from, vote)) {
-            peers.recordOwnVote(from, vote.subject());
-            relay.onVote(from, vote.subject(), holder);
+            recordOwnVote(from, vote);
         }
     }
 
@@ -827,11 +830,10 @@ public final class Replica implements Ingress.Knowledge {
 
     private void onStatus(PeerId from, Status status) {
         peers.record(from, status);
-        peers.validator(from, set())
-                .ifPresent(index -> halt.onStatus(set().get(index).key(), status));
-        if (peers.validator(from, set()).isPresent()) {
+        peers.validator(from, set()).ifPresent(index -> {
+            halt.onStatus(set().get(index).key(), status);
             Announcement.of(status).forEach(announcement -> relay.onAnnounced(from, announcement, holder));
-        }
+        });
         requests.onStatus(from, status, effects.newest());
     }
 

@@ -137,7 +137,10 @@ class DistributionTest {
             Programs.Ran ran = Programs.run(home, "", command);
 
             assertThat(ran.status()).as(ran.toString()).isZero();
-            assertThat(ran.out()).contains("decided: \"blue\"").contains("APPROVED: ");
+            assertThat(ran.out())
+                    .contains("decided: \"blue\"")
+                    .containsPattern("registers painter-1 +done")
+                    .contains("APPROVED: ");
         }
     }
 }

@@ -63,9 +63,13 @@ public final class RequestServer {
         this.statusGossip = statusGossip;
     }
 
-    /** Refills the quotas, and notes whether the round has changed. The replica calls this in each tick. */
+    /** Refills the quotas. The replica calls this in each tick. */
     public void onTick() {
         quota.refill(peers::has);
+    }
+
+    /** Notes whether the view has lasted since the previous call. The calls are further apart if Delta is long. */
+    public void onRepairTick() {
         Round round = consensus.state().round();
         settled = round.equals(roundAtTick);
         roundAtTick = round;
@@ -87,7 +91,8 @@ public final class RequestServer {
             network.send(from, new Message.VoteMessage(vote));
         }
         ConsensusState state = consensus.state();
-        // Missing votes are sent only if the view has lasted for a whole tick. Before that they are probably still in
+        // Missing votes are sent only if the view has lasted for a whole repair tick. Before that they are probably
+        // still in
         // transit.
         boolean still = settled && state.round().equals(roundAtTick);
         statusGossip.answer(message -> answer(from, message), status, state, () -> boundary(state), newest, still);

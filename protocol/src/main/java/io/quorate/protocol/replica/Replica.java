@@ -103,7 +103,9 @@ public final class Replica implements Ingress.Knowledge {
     private final RequestServer requests;
     private final List<PeerId> newPeers = new ArrayList<>();
     private BlockTime now = BlockTime.EPOCH;
-    /** Whether the last tick ended a period of the {@link StatusSchedule}, as every second tick does. */
+    private final RepairPace repairPace = new RepairPace();
+
+    /** Whether the last repair tick ended a period of the {@link StatusSchedule}, as every second one does. */
     private boolean statusPeriodEnded;
 
     /**
@@ -965,13 +967,19 @@ public final class Replica implements Ingress.Knowledge {
         // because a replica that is still in an old epoch may get no other input.
         consensus.onTick();
         ConsensusState state = state();
-        statusPeriodEnded = !statusPeriodEnded;
-        if (statusPeriodEnded) {
-            sendPeriodicStatus(state);
+        boolean repairs = repairPace.onTick(delta());
+        if (repairs) {
+            requests.onRepairTick();
+            statusPeriodEnded = !statusPeriodEnded;
+            if (statusPeriodEnded) {
+                sendPeriodicStatus(state);
+            }
         }
         relay.onTick(holder);
         if (effects.rules().isSupported()) {
-            standstill.onTick(state, effects.newest());
+            if (repairs) {
+                standstill.onTick(state, effects.newest());
+            }
             catchUp.onTick(head().height(), set());
         }
         pool.expire(time());

@@ -38,6 +38,10 @@ final class TestChain {
     private final LeaderSchedule schedule;
 
     TestChain(Duration epochDuration, long... powers) {
+        this(Duration.ofMillis(250), epochDuration, powers);
+    }
+
+    TestChain(Duration delta, Duration epochDuration, long... powers) {
         List<Genesis.Member> members = new ArrayList<>();
         for (int i = 0; i < powers.length; i++) {
             Signer signer = signer(i);
@@ -52,7 +56,7 @@ final class TestChain {
                 true,
                 new BlockTime(0),
                 "hash",
-                Duration.ofMillis(250),
+                delta,
                 Duration.ofSeconds(1),
                 epochDuration,
                 new BlockLimits(1 << 20, 5_000),

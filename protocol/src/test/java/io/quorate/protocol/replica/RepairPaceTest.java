@@ -1,0 +1,81 @@
+package io.quorate.protocol.replica;
+
+import static io.quorate.protocol.replica.Solo.nullifies;
+import static io.quorate.protocol.replica.Solo.round;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
+import java.time.Duration;
+import java.util.function.Predicate;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** network.md, Gossip: what a replica repeats, it repeats more slowly if Delta is longer than a second. */
+class RepairPaceTest {
+    private static Solo replica(long deltaMillis) {
+        return new Solo(new TestChain(Duration.ofMillis(deltaMillis), Duration.ofHours(1), 1, 1, 1, 1), 0);
+    }
+
+    private static int ticksUntil(Solo solo, Predicate<Solo> condition) {
+        solo.sent.clear();
+        int ticks = 0;
+        do {
+            solo.fire(Timer.Tick.class);
+            ticks++;
+        } while (!condition.test(solo) && ticks < 1_000);
+        return ticks;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250, 2", "1000, 2", "1001, 4", "10000, 20"})
+    void statusesFollowDelta(long deltaMillis, int ticks) {
+        Solo solo = replica(deltaMillis).start();
+        Predicate<Solo> hasSent = one -> !one.sent(Message.StatusMessage.class).isEmpty();
+        ticksUntil(solo, hasSent);
+
+        assertThat(ticksUntil(solo, hasSent)).isEqualTo(ticks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250, 2", "1000, 2", "10000, 20"})
+    void theVotesOfOthersArePassedOnOnlyWhenTheyAreOverdue(long deltaMillis, int ticks) {
+        Solo solo = replica(deltaMillis).start();
+        solo.votes(nullifies(1), 2);
+
+        assertThat(ticksUntil(
+                        solo,
+                        one -> !one.status(1, round(1), 0, Round.GENESIS)
+                                .sent(Message.VoteMessage.class)
+                                .isEmpty()))
+                .isEqualTo(ticks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250, 41", "10000, 410"})
+    void standstillFollowsDelta(long deltaMillis, int ticks) {
+        // The first repair tick only notes the finality, and 40 more follow.
+        Solo solo = replica(deltaMillis).start();
+        solo.certify(nullifies(1), 1, 2, 3);
+
+        assertThat(ticksUntil(
+                        solo,
+                        one -> one.sent.stream()
+                                .anyMatch(sent ->
+                                        sent.to().isEmpty() && sent.message() instanceof Message.CertificateMessage)))
+                .isEqualTo(ticks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250, 4", "1000, 4", "10000, 40"})
+    void aHistoryRequestIsRepeatedAfterDelta(long deltaMillis, int ticks) {
+        Solo solo = replica(deltaMillis);
+        solo.othersAnswer = false;
+        solo.start();
+
+        assertThat(ticksUntil(
+                        solo, one -> !one.sent(Message.HistoryRequest.class).isEmpty()))
+                .isEqualTo(ticks);
+    }
+}

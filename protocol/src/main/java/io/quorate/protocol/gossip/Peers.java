@@ -38,6 +38,7 @@ public final class Peers {
         private final RecentSubjects knownCertificates = new RecentSubjects();
         private final RecentSubjects finalizeVotes = new RecentSubjects();
         private Optional<Status> status = Optional.empty();
+        private long statuses;
         private Round highest = Round.GENESIS;
         private Optional<ValidatorSet> indexedBy = Optional.empty();
         private Optional<ValidatorIndex> index = Optional.empty();
@@ -137,6 +138,7 @@ public final class Peers {
         Peer peer = peers.get(id);
         if (peer != null) {
             peer.status = Optional.of(status);
+            peer.statuses++;
             boolean all = status.connected().count() == status.connected().setSize();
             setFullyConnected(peer, all ? Optional.of(status.round().epoch()) : Optional.empty());
             raise(peer, status.round());
@@ -188,6 +190,12 @@ public final class Peers {
     public Optional<Status> status(PeerId id) {
         Peer peer = peers.get(id);
         return peer == null ? Optional.empty() : peer.status;
+    }
+
+    /** Returns the number of statuses that a peer has sent on its connection. */
+    long statusCount(PeerId id) {
+        Peer peer = peers.get(id);
+        return peer == null ? 0 : peer.statuses;
     }
 
     /** Returns the finalized height in a peer's last status. */

@@ -42,8 +42,8 @@ public final class Relay {
     /** The number of validators that send a certificate to a peer after a round trip. */
     private static final int EARLY_SENDERS = 2;
 
-    /** The others send it after this many ticks of the replica, in which every peer has sent a status. */
-    private static final int LATE_REPLICA_TICKS = 12;
+    /** The others send it after this many repair ticks of the replica, in which every peer has sent a status. */
+    private static final int LATE_REPAIR_TICKS = 12;
 
     /** After a finalization that was not unanimous, this many are announced even if they are. */
     private static final int ANNOUNCED_FINALIZATIONS = 16;
@@ -64,7 +64,7 @@ public final class Relay {
     private Duration delta;
     private boolean armed;
     private long tick;
-    private long replicaTick;
+    private long repairTick;
     private int finalizationsToAnnounce;
 
     /** What the relay needs to know of its replica when a timer fires. */
@@ -105,7 +105,7 @@ public final class Relay {
         }
     }
 
-    private record LateCertificate(long replicaTick, HeldCertificate held) {}
+    private record LateCertificate(long repairTick, HeldCertificate held) {}
 
     /** Creates the relay of one replica. */
     public Relay(Peers peers, Network network, Timers timers, Supplier<BlockTime> clock, Duration delta) {
@@ -217,10 +217,10 @@ public final class Relay {
         }
     }
 
-    /** Sends the certificates that peers have still not shown. The replica calls this in each of its ticks. */
-    public void onTick(Holder holder) {
-        replicaTick++;
-        while (!late.isEmpty() && late.getFirst().replicaTick() + LATE_REPLICA_TICKS <= replicaTick) {
+    /** Sends the certificates that peers have still not shown. The replica calls this in each repair tick. */
+    public void onRepairTick(Holder holder) {
+        repairTick++;
+        while (!late.isEmpty() && late.getFirst().repairTick() + LATE_REPAIR_TICKS <= repairTick) {
             send(late.removeFirst().held(), holder, peer -> true);
         }
     }
@@ -269,7 +269,7 @@ public final class Relay {
                                     .filter(receiver -> isEarlySender(self, receiver, certificate, set))
                                     .isPresent());
         }
-        enqueue(late, new LateCertificate(replicaTick, entry));
+        enqueue(late, new LateCertificate(repairTick, entry));
     }
 
     /** The early senders differ for each receiver and view, so that the work is spread over all validators. */

@@ -92,10 +92,10 @@ public final class RequestServer {
         }
         ConsensusState state = consensus.state();
         // Missing votes are sent only if the view has lasted for a whole repair tick. Before that they are probably
-        // still in
-        // transit.
+        // still in transit.
         boolean still = settled && state.round().equals(roundAtTick);
-        statusGossip.answer(message -> answer(from, message), status, state, () -> boundary(state), newest, still);
+        statusGossip.answer(
+                from, message -> answer(from, message), status, state, () -> boundary(state), newest, still);
     }
 
     /** Returns the finalization of the previous epoch's last block. */

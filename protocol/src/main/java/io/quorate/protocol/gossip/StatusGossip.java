@@ -3,10 +3,12 @@ package io.quorate.protocol.gossip;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
+import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
@@ -30,6 +32,9 @@ public final class StatusGossip {
      * of certificates.
      */
     private static final int BYTES_PER_MESSAGE = 16 * 1024;
+
+    /** About this many validators answer one status with a vote of another validator. The others take later turns. */
+    private static final int SENDERS_PER_VOTE = 4;
 
     private final Peers peers;
     private final Predicate<Certificate> isNew;
@@ -73,13 +78,14 @@ public final class StatusGossip {
     /**
      * Answers a peer's status.
      *
-     * @param peer sends a message to the peer
+     * @param peer sends a message to the peer {@code id}
      * @param boundary the finalization of the previous epoch's last block, if there is one
      * @param newest the highest finalization held
      * @param settled whether this replica has been in its view for a moment; before that, missing messages are most
      *     likely still in transit to the peer
      */
     public void answer(
+            PeerId id,
             Consumer<Message> peer,
             Status theirs,
             ConsensusState state,
@@ -99,12 +105,27 @@ public final class StatusGossip {
                     .ifPresent(certificate -> peer.accept(new Message.CertificateMessage(certificate)));
         }
         int budget = MAX_RESPONSE_MESSAGES;
+        Predicate<ValidatorIndex> hasTurn = turns(id, theirs, state);
         View from = max(theirs.finalizedRound(), state.finalized());
         for (ViewHoldings held : state.holdings(Status.MAX_VIEWS)) {
             if (held.view().isAfter(from)) {
-                budget -= sendMissing(peer, theirs, state, held, budget);
+                budget -= sendMissing(peer, theirs, state, held, hasTurn, budget);
             }
         }
+    }
+
+    /**
+     * Returns the validators whose votes this replica may send in this answer. Every peer of the receiver answers the
+     * same status, so without turns the traffic would grow with the cube of the set.
+     */
+    private Predicate<ValidatorIndex> turns(PeerId peer, Status theirs, ConsensusState state) {
+        if (state.self().isEmpty()) {
+            return author -> true;
+        }
+        ValidatorIndex self = state.self().get();
+        int groups = Math.max(1, (theirs.connected().count() + SENDERS_PER_VOTE - 1) / SENDERS_PER_VOTE);
+        long turn = peers.statusCount(peer) + self.number();
+        return author -> author.equals(self) || (turn + author.number()) % groups == 0;
     }
 
     private static View max(Round a, Round b) {
@@ -112,7 +133,12 @@ public final class StatusGossip {
     }
 
     private int sendMissing(
-            Consumer<Message> peer, Status theirs, ConsensusState state, ViewHoldings held, int budget) {
+            Consumer<Message> peer,
+            Status theirs,
+            ConsensusState state,
+            ViewHoldings held,
+            Predicate<ValidatorIndex> hasTurn,
+            int budget) {
         int sent = 0;
         Optional<ViewHoldings> their = theirs.views().stream()
                 .filter(view -> view.view().equals(held.view()))
@@ -126,6 +152,9 @@ public final class StatusGossip {
         }
         boolean decidedHere = held.notarized() || held.nullified();
         for (Vote vote : state.votes(held.view())) {
+            if (!hasTurn.test(vote.validator())) {
+                continue;
+            }
             // A certificate replaces the votes that form it. A notarization does not replace the finalize votes of its
             // view.
             boolean useful = vote.subject().kind() == VoteKind.FINALIZE ? !held.finalized() : !decidedHere;

@@ -1,6 +1,7 @@
 package io.quorate.protocol.ingress;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
@@ -11,6 +12,7 @@ import io.quorate.protocol.types.Vote;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -32,6 +34,7 @@ final class ExpectedQuorums {
 
     private static final class Voters {
         private final ValidatorSet set;
+        private final Map<ValidatorIndex, Signature> signatures = new TreeMap<>();
         private Signers verified;
         private Signers skipped;
 
@@ -66,11 +69,22 @@ final class ExpectedQuorums {
                     .filter(index -> own.test(set.get(index).key()))
                     .findFirst();
         }
+        if (!subjects.containsKey(vote.subject())) {
+            Round finalized = replica.finalized();
+            subjects.keySet().removeIf(subject -> finalized.isAfter(subject.round()));
+        }
         Voters voters = subjects.computeIfAbsent(vote.subject(), subject -> new Voters(set));
+        voters.signatures.put(vote.validator(), vote.signature());
         voters.verified = voters.verified.with(vote.validator());
         if (subjects.size() > MAX_SUBJECTS) {
             subjects.remove(subjects.keySet().iterator().next());
         }
+    }
+
+    /** Returns whether this vote, with the same signature, has been verified. Several peers may forward or repeat it. */
+    synchronized boolean isVerified(Vote vote) {
+        Voters voters = subjects.get(vote.subject());
+        return voters != null && vote.signature().equals(voters.signatures.get(vote.validator()));
     }
 
     /**

@@ -106,6 +106,10 @@ final class MessageVerifier {
             // needs the vote.
             return unverified(known ? new Content.KnownVote(vote) : new Content.SurplusVote(vote));
         }
+        if (quorums.isVerified(vote)) {
+            // The replica gets the copy too, because it may have dropped the first one.
+            return unverified(new Content.NewVote(Verified.trusted(vote)));
+        }
         return verifier.vote(vote, sets).map(verified -> {
             quorums.add(vote, sets);
             return new Content.NewVote(verified);

@@ -102,8 +102,8 @@ public final class Replica implements Ingress.Knowledge {
     private final KeyGuard keyGuard;
     private final RequestServer requests;
     private final List<PeerId> newPeers = new ArrayList<>();
-    private BlockTime now = BlockTime.EPOCH;
     private final RepairPace repairPace = new RepairPace();
+    private BlockTime now = BlockTime.EPOCH;
 
     /** Whether the last repair tick ended a period of the {@link StatusSchedule}, as every second one does. */
     private boolean statusPeriodEnded;
@@ -974,8 +974,8 @@ public final class Replica implements Ingress.Knowledge {
             if (statusPeriodEnded) {
                 sendPeriodicStatus(state);
             }
+            relay.onRepairTick(holder);
         }
-        relay.onTick(holder);
         if (effects.rules().isSupported()) {
             if (repairs) {
                 standstill.onTick(state, effects.newest());

@@ -193,8 +193,16 @@ public final class StoredSamples {
 
         /** The next commit. It sets all keys of the state to the block's height, or deletes them all. */
         public Commit next() {
+            return next(new TreeMap<>());
+        }
+
+        /** The next commit, which also writes a value of this many bytes. */
+        public Commit nextWithValue(int length) {
+            return next(new TreeMap<>(Map.of(StateKey.of("long value"), Optional.of(bytes(random, length)))));
+        }
+
+        private Commit next(TreeMap<StateKey, Optional<byte[]>> changes) {
             boolean delete = random.nextInt(10) == 0;
-            TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
             for (int i = 0; i < KEYS; i++) {
                 byte[] value = height.toString().getBytes(StandardCharsets.UTF_8);
                 changes.put(key(i), delete ? Optional.empty() : Optional.of(value));

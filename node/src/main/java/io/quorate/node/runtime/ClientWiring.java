@@ -38,6 +38,6 @@ final class ClientWiring {
                 filter::checkAdmission,
                 () -> health.progress() == Progress.LEFT_BEHIND,
                 filter::isFinalized);
-        this.finalityWaiters = new FinalityWaiters(store, events.executor());
+        this.finalityWaiters = new FinalityWaiters(store, store::whenWritten, events.executor());
     }
 }

@@ -79,7 +79,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
         BasePath base = resources.add(BasePath.openReadOnly(basePath));
         this.store = resources.add(RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.DEFAULT));
         this.snapshot = replica(genesis, chain, store).snapshot();
-        this.finalityWaiters = new FinalityWaiters(store, Runnable::run);
+        this.finalityWaiters = new FinalityWaiters(store, Runnable::run, Runnable::run);
         this.names =
                 new ValidatorNames(genesis, epoch -> store.epoch(epoch).map(BlockStore.EpochStart::set), store::state);
     }

@@ -136,7 +136,8 @@ public interface BlockStore {
         }
     }
 
-    /** Writes all changes of one finalized block in one atomic batch. Readable at once; durable after {@link #sync}. */
+    /** Writes all changes of one finalized block in one atomic batch. Readable at once; durable after {@link #sync}. A store may
+     * finish the write in the background, and then reports its failure in a later call. */
     void commit(Commit commit);
 
     /**

@@ -25,6 +25,7 @@ import io.quorate.protocol.types.View;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.Records;
 import io.quorate.storage.Records.HeadMark;
+import io.quorate.storage.rocks.BackgroundWriter;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
 import io.quorate.storage.rocks.DatabaseDamage;
@@ -43,10 +44,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Stores the finalized chain and its state in RocksDB. Each commit is one write batch; one sync makes all earlier
- * commits durable.
+ * commits durable. The batch of a large block is written in the background, while the caller goes on with the next
+ * view. Reads that need it, and all later writes, wait for it.
  *
  * <p>If the machine crashes, unsynced commits may be lost: a commit is lost completely, and with all later ones. See
  * {@link BlockStore} for threads. Reading a damaged value throws a {@link StorageException} that tells the operator
@@ -82,9 +85,16 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** Number of unfinalized blocks read at a time. */
     private static final int UNFINAL_PAGE = 64;
 
+    /**
+     * A block is written in the background if its body and its changes have this many bytes. A smaller one is written at
+     * once, because its client would wait longer for another thread than for the write.
+     */
+    static final int BACKGROUND_BYTES = 16 << 10;
+
     private static final String WRITE_TARGET = "the database";
 
     private final Database database;
+    private final BackgroundWriter background;
     private final PendingWrite pendingWrite = new PendingWrite();
 
     private final RecentState recent;
@@ -115,6 +125,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private RocksBlockStore(
             BasePath base, Database database, RocksLimits limits, boolean writable, Optional<RocksBlockStore> checked) {
         this.database = database;
+        this.background = database.background();
 
         this.head = readHead();
         this.unsynced = head.isPresent();
@@ -280,13 +291,16 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     @Override
     public Optional<Certificate> finalizationFrom(Height height) {
-        return database.from(Column.CERTIFICATES, Records.key(height), 1).stream()
-                .map(bytes -> decode(Column.CERTIFICATES, bytes, StoredForms::certificate))
-                .findFirst();
+        return decode(
+                Column.CERTIFICATES,
+                find(() -> database.from(Column.CERTIFICATES, Records.key(height), 1).stream()
+                        .findFirst()),
+                StoredForms::certificate);
     }
 
     @Override
     public List<Certificate> certificates(Round from, int limit) {
+        background.await();
         return database.from(Column.ARCHIVE, Records.key(from), limit).stream()
                 .map(bytes -> decode(Column.ARCHIVE, bytes, StoredForms::certificate))
                 .toList();
@@ -317,12 +331,11 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     @Override
     public void putEpochProof(Receipt.Step proof) {
         BlockHeader header = proof.header();
-        try (Database.Changes changes = database.new Changes()) {
+        write(changes -> {
             changes.put(Column.EPOCHS, Records.proofKey(header.epoch()), StoredForms.encodeSteps(List.of(proof)));
             // The proof also replaces the block's certificate, so that peers that catch up receive it with the block.
             changes.put(Column.CERTIFICATES, Records.key(header.height()), StoredForms.encode(proof.certificate()));
-            pendingWrite.run(WRITE_TARGET, changes::write);
-        }
+        });
     }
 
     @Override
@@ -365,28 +378,14 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public void commit(Commit commit) {
         Block block = commit.block();
         EpochStart epoch = nextEpoch(commit);
-        byte[] height = Records.key(block.height());
         byte[] log = StateLog.encode(commit.changes());
-        try (Database.Changes changes = database.new Changes()) {
-            changes.put(Column.BLOCKS, height, StoredForms.encode(block));
-            changes.put(Column.IDS, block.id().hash().toBytes(), height);
-            changes.put(Column.RESULTS, height, StoredForms.encode(commit.results()));
-            if (!commit.events().isEmpty()) {
-                changes.put(Column.EVENTS, height, EventRecords.encode(commit.events()));
-            }
-            commit.finalization().ifPresent(own -> changes.put(Column.CERTIFICATES, height, StoredForms.encode(own)));
-
-            archive(changes, commit.held());
-            commit.next().ifPresent(next -> {
-                changes.put(Column.EPOCHS, Records.key(next.epoch()), Records.encode(next));
-                pruneCertificates(changes, next);
-                if (!database.from(Column.UNFINAL, Records.key(Height.ZERO), 1).isEmpty()) {
-                    changes.deleteBelow(Column.UNFINAL, Records.key(new Height(Long.MAX_VALUE)));
-                }
-            });
-            changes.put(Column.RECENT, height, log);
-            changes.put(Column.META, HEAD, Records.encode(new HeadMark(block.height(), epoch.epoch())));
-            pendingWrite.run(WRITE_TARGET, changes::write);
+        Consumer<Database.Changes> batch = changes -> put(changes, commit, epoch, log);
+        // consensus.md, Persist before send: the last block of an epoch is written before the first vote of the next
+        // one.
+        if (commit.next().isEmpty() && block.header().bodySize() + log.length >= BACKGROUND_BYTES) {
+            pendingWrite.run(WRITE_TARGET, () -> background.start(() -> writeBatch(batch)));
+        } else {
+            write(batch);
         }
         pendingWrite.run(
                 WRITE_TARGET,
@@ -396,13 +395,58 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         listener.accept(commit);
     }
 
+    private void put(Database.Changes changes, Commit commit, EpochStart epoch, byte[] log) {
+        Block block = commit.block();
+        byte[] height = Records.key(block.height());
+        changes.put(Column.BLOCKS, height, StoredForms.encode(block));
+        changes.put(Column.IDS, block.id().hash().toBytes(), height);
+        changes.put(Column.RESULTS, height, StoredForms.encode(commit.results()));
+        if (!commit.events().isEmpty()) {
+            changes.put(Column.EVENTS, height, EventRecords.encode(commit.events()));
+        }
+        commit.finalization().ifPresent(own -> changes.put(Column.CERTIFICATES, height, StoredForms.encode(own)));
+
+        archive(changes, commit.held());
+        commit.next().ifPresent(next -> {
+            changes.put(Column.EPOCHS, Records.key(next.epoch()), Records.encode(next));
+            pruneCertificates(changes, next);
+            if (!database.from(Column.UNFINAL, Records.key(Height.ZERO), 1).isEmpty()) {
+                changes.deleteBelow(Column.UNFINAL, Records.key(new Height(Long.MAX_VALUE)));
+            }
+        });
+        changes.put(Column.RECENT, height, log);
+        changes.put(Column.META, HEAD, Records.encode(new HeadMark(block.height(), epoch.epoch())));
+    }
+
+    /** Writes a batch on the thread that commits, after the one in the background. */
+    private void write(Consumer<Database.Changes> batch) {
+        pendingWrite.run(WRITE_TARGET, () -> {
+            background.drain();
+            writeBatch(batch);
+        });
+    }
+
+    private void writeBatch(Consumer<Database.Changes> batch) {
+        try (Database.Changes changes = database.new Changes()) {
+            batch.accept(changes);
+            changes.write();
+        }
+    }
+
+    /**
+     * Runs an action once all commits so far are written, so that they outlast this process. Actions run in order, on this
+     * thread or on the writer's, and never after a failed write. Call it from the thread that commits.
+     */
+    public void whenWritten(Runnable action) {
+        background.afterWrite(action);
+    }
+
     @Override
     public void archive(List<Certificate> certificates, List<Block> unfinal) {
-        try (Database.Changes changes = database.new Changes()) {
+        write(changes -> {
             archive(changes, certificates);
             unfinal.forEach(block -> changes.put(Column.UNFINAL, Records.key(block), StoredForms.encode(block)));
-            pendingWrite.run(WRITE_TARGET, changes::write);
-        }
+        });
         unsynced = true;
     }
 
@@ -502,6 +546,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         if (below.isAfter(head.map(known -> known.block().height()).orElse(Height.ZERO))) {
             throw new IllegalArgumentException("height " + below + " is above the head");
         }
+        background.await();
         long end = Math.min(below.number(), oldest.number() + maxHeights);
         int removed = 0;
         while (oldest.number() < end) {
@@ -725,7 +770,18 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     private <T> Optional<T> read(Column column, byte[] key, Function<byte[], T> reader) {
-        return decode(column, database.get(column, key), reader);
+        return decode(column, find(() -> database.get(column, key)), reader);
+    }
+
+    /** Looks up a value, and waits for the write in the background only if the value is missing without it. */
+    private Optional<byte[]> find(Supplier<Optional<byte[]>> lookup) {
+        boolean complete = background.isIdle();
+        Optional<byte[]> found = lookup.get();
+        if (complete || found.isPresent()) {
+            return found;
+        }
+        background.await();
+        return lookup.get();
     }
 
     private <T> Optional<T> decode(Column column, Optional<byte[]> bytes, Function<byte[], T> reader) {

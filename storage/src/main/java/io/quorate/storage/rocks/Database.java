@@ -92,7 +92,7 @@ public final class Database implements AutoCloseable {
     private static final long ARENA_BLOCK_BYTES = 256 << 10;
 
     private static final String INGESTED = "ingested";
-    private static final String CLOSED = "the database is closed";
+    static final String CLOSED = "the database is closed";
 
     private final Path directory;
     private final Deque<AutoCloseable> natives;
@@ -106,6 +106,7 @@ public final class Database implements AutoCloseable {
     private final Set<View> views = ConcurrentHashMap.newKeySet();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
     private final DamageRegistry damage;
+    private final BackgroundWriter background = new BackgroundWriter();
     /** The columns that are not compacted any more, because a compaction failed. */
     private final Set<Column> uncompacted = ConcurrentHashMap.newKeySet();
 
@@ -567,6 +568,7 @@ public final class Database implements AutoCloseable {
      * Copies the current content to a new database, whose directory must not exist yet. Table files are hard-linked.
      */
     public void checkpoint(Path target) {
+        background.await();
         whileOpen("read", () -> {
             try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
                 checkpoint.createCheckpoint(target.toString());
@@ -585,8 +587,14 @@ public final class Database implements AutoCloseable {
         return whileOpen("read", () -> rocks.getLongProperty(handle(column), "rocksdb.live-sst-files-size"));
     }
 
-    /** Blocks until all writes so far are durable. */
+    /** The writer of batches for which their caller need not wait. Syncs, copies and {@link #close} wait for it. */
+    public BackgroundWriter background() {
+        return background;
+    }
+
+    /** Blocks until all writes so far are durable, including the one in the {@link #background}. */
     public void sync() {
+        background.await();
         change(rocks::syncWal);
     }
 
@@ -659,6 +667,7 @@ public final class Database implements AutoCloseable {
         if (compaction.isOwningHandle()) {
             compaction.setCanceled(true);
         }
+        background.close();
         Lock lock = open.writeLock();
         lock.lock();
         try {

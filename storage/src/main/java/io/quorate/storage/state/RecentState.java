@@ -211,7 +211,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
     }
 
     /**
-     * Adds the changes of a block, which are in {@link Column#RECENT} already.
+     * Adds the changes of a block, whose write to {@link Column#RECENT} has begun.
      *
      * @param logged their size there, in bytes
      * @throws StorageException if the last checkpoint failed

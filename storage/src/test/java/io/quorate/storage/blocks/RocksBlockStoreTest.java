@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -103,6 +104,43 @@ public class RocksBlockStoreTest {
                     assertHolds(store, model, "seed " + seed);
                     store.sync();
                 }
+            }
+        }
+    }
+
+    /** consensus.md, Persist before send: to a reader, a block that is written in the background is like any other. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void largeBlocksAreReadableAtOnceAndReportedInOrder(long seed) {
+        Random random = new Random(seed);
+        StoredSamples.Chain chain = new StoredSamples.Chain(seed);
+        List<Commit> model = new ArrayList<>();
+        List<Commit> reported = new CopyOnWriteArrayList<>();
+
+        try (BasePath base = BasePath.open(directory)) {
+            try (RocksBlockStore store = open(base)) {
+                for (int i = 0; i < 60; i++) {
+                    Commit commit = random.nextInt(4) == 0
+                            ? chain.next()
+                            : chain.nextWithValue(RocksBlockStore.BACKGROUND_BYTES);
+                    store.commit(commit);
+                    model.add(commit);
+                    store.whenWritten(() -> reported.add(commit));
+                    if (random.nextInt(8) == 0) {
+                        store.writeState();
+                    }
+                    assertThat(store.results(commit.block().height()))
+                            .as("seed " + seed)
+                            .isPresent();
+                    assertThat(store.finalizationFrom(commit.block().height())).isEqualTo(commit.finalization());
+                }
+                store.archive(List.of(), List.of());
+                assertThat(reported).isEqualTo(model);
+                model.add(chain.nextWithValue(RocksBlockStore.BACKGROUND_BYTES));
+                store.commit(model.get(model.size() - 1));
+            }
+            try (RocksBlockStore store = open(base)) {
+                assertHolds(store, model, "after closing, seed " + seed);
             }
         }
     }

@@ -30,6 +30,7 @@ public final class FinalityWaiters implements Observer {
     private static final int MAX_WAITERS = 100_000;
 
     private final BlockStore store;
+    private final Executor afterWrite;
     private final Executor executor;
     private final ConcurrentHashMap<TransactionId, Map<Long, CompletableFuture<FinalTransaction>>> waiting =
             new ConcurrentHashMap<>();
@@ -44,8 +45,14 @@ public final class FinalityWaiters implements Observer {
 
     private record Listener(BooleanSupplier wanted, Runnable listener) {}
 
-    /** Completes futures on {@code executor}, so that their callbacks never run on the replica's thread. */
-    public FinalityWaiters(BlockStore store, Executor executor) {
+    /**
+     * Creates the waiters for the blocks of a store.
+     *
+     * @param afterWrite runs its tasks in order, each once the store has written all blocks that were committed before
+     * @param executor completes the futures, so that their callbacks never run on the replica's thread
+     */
+    public FinalityWaiters(BlockStore store, Executor afterWrite, Executor executor) {
+        this.afterWrite = afterWrite;
         this.store = store;
         this.executor = executor;
         this.durable = store.head().map(head -> head.block().height()).orElse(Height.ZERO);
@@ -123,7 +130,8 @@ public final class FinalityWaiters implements Observer {
             List<TransactionResult> results,
             List<Event> events,
             Optional<Certificate> certificate) {
-        onFinal(block, results);
+        // consensus.md, Persist before send: clients learn of a block only after the store has written it.
+        afterWrite.execute(() -> onFinal(block, results));
     }
 
     /** Reports a final and durable block. */

@@ -15,11 +15,13 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +82,7 @@ class FinalityWaitersTest {
                 });
     }
 
-    private final FinalityWaiters finalityWaiters = new FinalityWaiters(store(), Runnable::run);
+    private final FinalityWaiters finalityWaiters = new FinalityWaiters(store(), Runnable::run, Runnable::run);
     private final TransactionId id = TRANSACTION.id();
 
     @Test
@@ -99,6 +101,21 @@ class FinalityWaitersTest {
     }
 
     @Test
+    void aFinalBlockIsReportedOnlyAfterTheStoreHasWrittenIt() {
+        List<Runnable> afterWrite = new ArrayList<>();
+        FinalityWaiters waiters = new FinalityWaiters(store(), afterWrite::add, Runnable::run);
+        CompletableFuture<FinalTransaction> waiting = waiters.when(id);
+
+        waiters.finalized(Round.GENESIS, BLOCK, RESULTS, List.of(), Optional.empty());
+        assertThat(waiting).isNotDone();
+        assertThat(waiters.durable()).isEqualTo(Height.ZERO);
+        afterWrite.forEach(Runnable::run);
+
+        assertThat(waiting).isCompleted();
+        assertThat(waiters.durable()).isEqualTo(BLOCK.height());
+    }
+
+    @Test
     void aDamagedIndexOfOldTransactionsDoesNotFailTheWaitForANewOne() {
         BlockStore damaged = (BlockStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {BlockStore.class}, (proxy, method, arguments) -> {
@@ -107,7 +124,7 @@ class FinalityWaitersTest {
                     }
                     return Optional.empty();
                 });
-        FinalityWaiters waiters = new FinalityWaiters(damaged, Runnable::run);
+        FinalityWaiters waiters = new FinalityWaiters(damaged, Runnable::run, Runnable::run);
         CompletableFuture<FinalTransaction> waiting = waiters.when(id);
 
         waiters.onFinal(BLOCK, RESULTS);
@@ -120,7 +137,7 @@ class FinalityWaitersTest {
         AtomicInteger tasks = new AtomicInteger();
         AtomicInteger notified = new AtomicInteger();
         AtomicBoolean wanted = new AtomicBoolean();
-        FinalityWaiters counted = new FinalityWaiters(store(), task -> {
+        FinalityWaiters counted = new FinalityWaiters(store(), Runnable::run, task -> {
             tasks.incrementAndGet();
             task.run();
         });

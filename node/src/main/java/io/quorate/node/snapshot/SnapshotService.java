@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -73,8 +74,14 @@ public final class SnapshotService implements AutoCloseable {
     private final Consumer<SyncStatus> onStatus;
     private final Consumer<Throwable> onFatal;
     private Map<PeerId, Optional<PublicKey>> peers = Map.of();
+
+    /** The ticks that the thread sleeps through, if it has started. */
+    private Optional<Sleep> sleep = Optional.empty();
+
     private volatile Optional<Height> oldest = Optional.empty();
     private volatile boolean stopped;
+
+    private record Sleep(int ticks, ScheduledFuture<?> end) {}
 
     /**
      * What snapshot sync needs of a node besides its store and network.
@@ -106,6 +113,8 @@ public final class SnapshotService implements AutoCloseable {
             Consumer<SyncStatus> onStatus,
             Consumer<Throwable> onFatal) {
         this.config = setup.config();
+        thread.setRemoveOnCancelPolicy(true);
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         this.network = network;
         long bytes = 2L * SnapshotMessage.MAX_BYTES;
         // Each member has its own share of this queue, so that one that floods the node with requests cannot keep out
@@ -169,7 +178,7 @@ public final class SnapshotService implements AutoCloseable {
 
     /** Starts the ticks. Call this when the network has started. */
     public void start() {
-        var unused = thread.scheduleWithFixedDelay(this::tick, 0, config.tick().toMillis(), TimeUnit.MILLISECONDS);
+        thread.execute(() -> tick(1));
     }
 
     /** See {@link SnapshotServer#oldest}. */
@@ -184,12 +193,42 @@ public final class SnapshotService implements AutoCloseable {
         queue.reserve(network.scope(peer), bytes)
                 .ifPresent(lease -> thread.execute(() -> {
                     lease.close();
+                    wake();
                     step(Ingress.snapshot(peer, message));
                 }));
     }
 
-    /** Connections are polled, so that their changes need no queue while a step takes long. */
-    private void tick() {
+    /** Passes the ticks that are due, and sleeps until snapshot sync has something to do. */
+    private void tick(int due) {
+        passTicks(due);
+        int ticks = sync.ticksToNextAction();
+        sleep(ticks, ticks * config.tick().toNanos());
+    }
+
+    /** Ends a long sleep, because a peer's request needs its connection to be known and the quotas to be refilled. */
+    private void wake() {
+        sleep.filter(current -> current.ticks() > 1).ifPresent(current -> {
+            long left = Math.max(0, current.end().getDelay(TimeUnit.NANOSECONDS));
+            long tick = config.tick().toNanos();
+            current.end().cancel(false);
+            passTicks(current.ticks() - 1 - (int) (left / tick));
+            sleep(1, left % tick);
+        });
+    }
+
+    private void sleep(int ticks, long nanos) {
+        sleep = Optional.of(new Sleep(ticks, thread.schedule(() -> tick(ticks), nanos, TimeUnit.NANOSECONDS)));
+    }
+
+    private void passTicks(int count) {
+        readConnections();
+        for (int i = 0; i < count; i++) {
+            step(new Input.Fired(new Timer.Tick()));
+        }
+    }
+
+    /** The connections are read when they are needed, so that their changes need no queue while a step takes long. */
+    private void readConnections() {
         Map<PeerId, Optional<PublicKey>> connected = new TreeMap<>();
         network.peers().forEach(peer -> connected.put(peer.id(), peer.validator()));
         peers.keySet().stream()
@@ -201,7 +240,6 @@ public final class SnapshotService implements AutoCloseable {
             }
         });
         peers = connected;
-        step(new Input.Fired(new Timer.Tick()));
     }
 
     private void step(Input input) {

@@ -16,6 +16,7 @@ import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.sync.SyncStatus.Obstacle;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
@@ -46,6 +47,14 @@ class LeftBehindTest {
     @BeforeEach
     void fallBehind() {
         node.isAt(7, Duration.ZERO, founders);
+    }
+
+    @Test
+    void aNodeThatFollowsTheChainWakesOnceInTenSeconds() {
+        node.now = new BlockTime(node.sample.genesis().time().millis() - 60_000);
+
+        assertThat(node.run(60)).isEqualTo(FOLLOWING);
+        assertThat(node.wakeUps).isEqualTo(1 + 6);
     }
 
     private static SyncStatus blocked(Obstacle obstacle) {

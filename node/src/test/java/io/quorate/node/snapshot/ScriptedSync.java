@@ -1,5 +1,7 @@
 package io.quorate.node.snapshot;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.Chains;
@@ -65,6 +67,11 @@ final class ScriptedSync implements Network {
     private final Map<Integer, Deque<Input>> arrivals = new TreeMap<>();
     private int tick;
 
+    /** The number of ticks for which the node's thread had to wake. */
+    int wakeUps;
+
+    private int asleepTicks;
+
     final class Server {
         final List<Request> requests = new ArrayList<>();
         Optional<PublicKey> key = Optional.empty();
@@ -126,6 +133,7 @@ final class ScriptedSync implements Network {
     /** Starts the node as validator 0, and returns its status after some time. */
     SyncStatus run(int seconds) {
         arrivals.clear();
+        asleepTicks = 0;
         SnapshotSync sync = new SnapshotSync(
                 new SyncConfig(sample.genesis(), history, trusted, haltHeight, SyncConfig.TICK, PART_BYTES),
                 () -> rules,
@@ -145,10 +153,12 @@ final class ScriptedSync implements Network {
                     sync.step(now, new Input.Connected(id, server.key));
                 }
             });
+            wakeUps += asleepTicks == 0 ? 1 : 0;
             sync.step(now, new Input.Fired(new Timer.Tick()));
             while (!arriving(0).isEmpty()) {
                 sync.step(now, arriving(0).remove());
             }
+            asleepTicks = sync.ticksToNextAction() - 1;
         }
         return sync.status();
     }
@@ -163,6 +173,9 @@ final class ScriptedSync implements Network {
 
     @Override
     public void send(PeerId peer, Message message) {
+        assertThat(asleepTicks)
+                .as("ticks that the node said it would sleep through")
+                .isZero();
         Server server = server(peer);
         SnapshotContent reply = server.reply;
         if (SnapshotContent.decode(((SnapshotMessage) message).content()) instanceof Request request) {

@@ -96,6 +96,15 @@ public final class SnapshotSync implements AutoCloseable {
         return status;
     }
 
+    /**
+     * Returns the number of ticks up to the next one in which this machine may act, which is at least 1. Its owner may
+     * pass them together when that one is due.
+     */
+    public int ticksToNextAction() {
+        boolean busy = bootstrap || round.isPresent() || download.isPresent() || unconfirmed.isPresent();
+        return busy ? 1 : (int) (PROGRESS_TICKS - ticks % PROGRESS_TICKS);
+    }
+
     /** Takes one input: a change of connections, a snapshot message from {@code Ingress}, or a tick. Ignores requests. */
     public void step(BlockTime now, Input input) {
         if (input instanceof Input.Connected connected) {

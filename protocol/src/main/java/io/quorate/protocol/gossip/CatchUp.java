@@ -197,10 +197,7 @@ public final class CatchUp {
      */
     public void onTick(Height head, ValidatorSet set) {
         checkClaims(head);
-        best = peers.all().stream()
-                .map(peers::finalizedHeight)
-                .max(Height::compareTo)
-                .orElse(Height.ZERO);
+        best = peers.highestFinalizedHeight();
         if (!isBehind(head, best)
                 || haltHeight.filter(halt -> !head.isBefore(halt)).isPresent()) {
             forget();

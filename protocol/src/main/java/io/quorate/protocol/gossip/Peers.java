@@ -203,6 +203,17 @@ public final class Peers {
         return status(id).map(Status::finalizedHeight).orElse(Height.ZERO);
     }
 
+    /** Returns the greatest finalized height in the last statuses of all peers. */
+    Height highestFinalizedHeight() {
+        long highest = 0;
+        for (Peer peer : peers.values()) {
+            if (peer.status.isPresent()) {
+                highest = Math.max(highest, peer.status.get().finalizedHeight().number());
+            }
+        }
+        return new Height(highest);
+    }
+
     /**
      * Returns the greatest finalized height that an honest validator is certain to have reached. Validators with more
      * power than may be Byzantine report at least this height. It is empty if too few validators are connected.

@@ -11,6 +11,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -84,7 +85,7 @@ final class ExpectedQuorums {
     /** Returns whether this vote, with the same signature, has been verified. Several peers may forward or repeat it. */
     synchronized boolean isVerified(Vote vote) {
         Voters voters = subjects.get(vote.subject());
-        return voters != null && vote.signature().equals(voters.signatures.get(vote.validator()));
+        return voters != null && Objects.equals(vote.signature(), voters.signatures.get(vote.validator()));
     }
 
     /**

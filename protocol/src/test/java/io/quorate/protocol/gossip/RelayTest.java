@@ -183,7 +183,7 @@ class RelayTest {
         assertThat(network.sent).isEmpty();
         fire(1);
         assertThat(network.sent).hasSize(2);
-        IntStream.range(0, 12).forEach(i -> relay.onTick(holder));
+        IntStream.range(0, 12).forEach(i -> relay.onRepairTick(holder));
         assertThat(network.sent).hasSize(VALIDATORS - 1).doesNotHaveDuplicates();
         assertThat(holder.statuses).isOne();
     }

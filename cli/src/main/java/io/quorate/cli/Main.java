@@ -113,7 +113,7 @@ public final class Main {
     /**
      * Prints the failure in one line and returns the exit status.
      *
-     * @param origins says where the options that are not among the words came from
+     * @param origins says where the settings that the failure is about came from
      */
     private static int failed(Throwable failure, String origins, List<String> words, Terminal terminal) {
         boolean verbose = words.contains("-v") || words.contains("--verbose");
@@ -152,7 +152,11 @@ public final class Main {
                         : OperatorException.usage(problem(e, List.of(arguments))),
                 words,
                 context.terminal()));
-        line.setExecutionExceptionHandler((e, at, result) -> failed(e, saved.explanation(), words, context.terminal()));
+        line.setExecutionExceptionHandler((e, at, result) -> failed(
+                e,
+                at.getCommand() instanceof NodeCommand node ? node.explanation(e) : saved.explanation(),
+                words,
+                context.terminal()));
         try {
             return line.execute(words.subList(named ? 1 : 0, words.size()).toArray(new String[0]));
         } finally {

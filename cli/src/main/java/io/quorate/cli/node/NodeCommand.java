@@ -43,6 +43,9 @@ public final class NodeCommand implements Callable<Integer> {
     private final NodeRunner runner;
     private final CommandSpec specification;
 
+    /** Empty until the settings have been read. */
+    private Optional<Settings> effective = Optional.empty();
+
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -99,6 +102,7 @@ public final class NodeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Map<String, String> options = options();
         Settings settings = Settings.of(config, terminal.environment(), options);
+        effective = Optional.of(settings);
         NodeConfig node = NodeConfig.of(settings, terminal.environment());
         if (printConfig) {
             terminal.out().print(settings.toToml());
@@ -115,11 +119,24 @@ public final class NodeCommand implements Callable<Integer> {
         return 0;
     }
 
+    /** The end of the message of a failure of this command, which says where the settings that it is about came from. */
+    public String explanation(Throwable failure) {
+        return effective
+                .map(settings -> settings.originsOf(String.valueOf(failure.getMessage())))
+                .orElse("");
+    }
+
     /** Reads all settings again and applies the log levels. Only the file can have changed. */
     private NodeConfig reloadConfig(Map<String, String> options) {
-        NodeConfig node = NodeConfig.of(Settings.of(config, terminal.environment(), options), terminal.environment());
-        Logging.setLevels(node.log());
-        return node;
+        Settings settings = Settings.of(config, terminal.environment(), options);
+        try {
+            NodeConfig node = NodeConfig.of(settings, terminal.environment());
+            Logging.setLevels(node.log());
+            return node;
+        } catch (OperatorException e) {
+            String message = String.valueOf(e.getMessage());
+            throw OperatorException.usage(message + settings.originsOf(message));
+        }
     }
 
     private Map<String, String> options() {

@@ -69,7 +69,8 @@ public record NodeKeys(
                         || keystore.describe(KeyPurpose.CONSENSUS.id()).isPresent())) {
             KeyEntry key = load(keystore, KeyPurpose.CONSENSUS, passphrase)
                     .orElseThrow(() -> OperatorException.failure("there is no consensus key in " + directory(basePath)
-                            + ": create one with quorate key generate --purpose consensus"
+                            + ": check --base-path, or restore the key from a backup; only a new validator creates one, with"
+                            + " quorate key generate --purpose consensus"
                             + schemeOption(config.genesis()) + " --base-path " + basePath));
 
             if (!votes.members().contains(key.scheme())) {

@@ -17,9 +17,11 @@ public final class Settings {
     public static final String CONFIG_VARIABLE = "QUORATE_CONFIG";
 
     private final Map<String, Resolved<?>> values;
+    private final SettingOrigins origins;
 
-    private Settings(Map<String, Resolved<?>> values) {
+    private Settings(Map<String, Resolved<?>> values, SettingOrigins origins) {
         this.values = values;
+        this.origins = origins;
     }
 
     private record Resolved<T>(Setting<T> setting, T value, String origin) {
@@ -66,7 +68,7 @@ public final class Settings {
                 .map(Path::of));
         List<SettingsLayer> layers = new ArrayList<>();
         layers.add(SettingsLayer.defaults());
-        file.ifPresent(path -> layers.add(SettingsLayer.toml(path)));
+        file.ifPresent(path -> layers.add(SettingsLayer.toml(path, config.isPresent() ? "--config" : CONFIG_VARIABLE)));
         layers.add(SettingsLayer.environment(environment));
         layers.add(SettingsLayer.options(options));
         return layers;
@@ -93,7 +95,7 @@ public final class Settings {
         if (!problems.isEmpty()) {
             throw OperatorException.usage(problems);
         }
-        return new Settings(values);
+        return new Settings(values, new SettingOrigins(layers));
     }
 
     /**
@@ -140,7 +142,15 @@ public final class Settings {
     }
 
     boolean isGiven(Setting<?> setting) {
-        return !origin(setting).equals("default") && !origin(setting).equals("not set");
+        return !origin(setting).equals(SettingsLayer.DEFAULT) && !origin(setting).equals("not set");
+    }
+
+    /**
+     * The end of an error message, which says where the settings that it is about came from, such as {@code " (port
+     * comes from QUORATE_PORT)"}. Empty if the message is about no setting, or says so itself.
+     */
+    public String originsOf(String message) {
+        return origins.explain(message);
     }
 
     /** All settings as a TOML file, each with a comment that says where its value comes from. */

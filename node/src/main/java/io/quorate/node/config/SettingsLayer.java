@@ -26,6 +26,9 @@ import java.util.regex.Pattern;
  * @param problems errors found while reading the source
  */
 record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
+    /** The origin of a built-in default. */
+    static final String DEFAULT = "default";
+
     private static final int MAX_BYTES = 1024 * 1024;
     private static final String PREFIX = "QUORATE_";
 
@@ -52,19 +55,23 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     static SettingsLayer defaults() {
         Map<String, Entry> entries = new TreeMap<>();
         for (Setting<?> setting : Setting.all()) {
-            setting.byDefault().ifPresent(text -> entries.put(setting.name(), new Entry(text, "default")));
+            setting.byDefault().ifPresent(text -> entries.put(setting.name(), new Entry(text, DEFAULT)));
         }
         entries.put(
                 Setting.MEMORY.name(),
-                new Entry(MemoryBudget.byDefault(MachineMemory.read(), 1).toString(), "default"));
+                new Entry(MemoryBudget.byDefault(MachineMemory.read(), 1).toString(), DEFAULT));
         return new SettingsLayer(entries, List.of());
     }
 
-    /** The settings in a TOML file: plain keys, no sections. Paths are relative to the file, wherever the node is started. */
-    static SettingsLayer toml(Path file) {
+    /**
+     * The settings in a TOML file: plain keys, no sections. Paths are relative to the file, wherever the node is started.
+     *
+     * @param namedBy the option or variable that named the file
+     */
+    static SettingsLayer toml(Path file, String namedBy) {
         Map<String, Entry> entries = new TreeMap<>();
         List<String> problems = new ArrayList<>();
-        tomlTree(file).properties().forEach(property -> {
+        tomlTree(file, namedBy).properties().forEach(property -> {
             String key = property.getKey();
             JsonNode value = property.getValue();
             if (Setting.byName(key).isEmpty()) {
@@ -94,11 +101,11 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
                 : text;
     }
 
-    private static JsonNode tomlTree(Path file) {
+    private static JsonNode tomlTree(Path file, String namedBy) {
         try {
             return new TomlMapper().readTree(SmallFile.read(file, MAX_BYTES));
         } catch (NoSuchFileException e) {
-            throw OperatorException.usage("there is no configuration file " + file + ": check --config");
+            throw OperatorException.usage("there is no configuration file " + file + ": check " + namedBy);
         } catch (JsonProcessingException e) {
             throw OperatorException.usage("configuration file " + file + " is not valid TOML: " + Syntax.problem(e));
         } catch (IOException e) {

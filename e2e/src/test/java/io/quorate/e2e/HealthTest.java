@@ -34,6 +34,7 @@ class HealthTest {
                     .contains("no block finalized for", "not connected: bob, charlie")
                     .doesNotContain("validator 1", "validators [");
             assertThat(alice.get("/ready").status()).isEqualTo(503);
+            assertThat(alice.get("/live").status()).isEqualTo(200);
             assertThat(Cli.run(diagnose).status()).isOne();
             cluster.await(
                     "alice warns",

@@ -97,6 +97,17 @@ class RpcHttpTest {
     }
 
     @Test
+    void aNodeIsLiveWhileItIsNeitherHealthyNorReady() {
+        try (RpcHarness rpc = new RpcHarness(directory)) {
+            rpc.node.becomeUnhealthy("no finality for 30 s");
+
+            assertThat(rpc.get("/health").statusCode()).isEqualTo(503);
+            assertThat(rpc.get("/ready").statusCode()).isEqualTo(503);
+            assertThat(rpc.get("/live").statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
     void otherPathsAndVerbsAreRefused() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             assertThat(rpc.get("/nowhere").statusCode()).isEqualTo(404);
@@ -518,6 +529,7 @@ class RpcHttpTest {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             for (String probe : List.of(
                     "GET /health HTTP/1.1\r\nHost: quorate.default.svc",
+                    "GET /live HTTP/1.1\r\nHost: 10.0.0.7:9944",
                     "HEAD /ready HTTP/1.0",
                     "OPTIONS /ready HTTP/1.0")) {
                 assertThat(rpc.raw(probe + "\r\n\r\n").orElseThrow()).as(probe).endsWith(" 200 OK");

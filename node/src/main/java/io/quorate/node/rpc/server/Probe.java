@@ -15,7 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
 /**
- * Serves {@code /health} or {@code /ready}. Probes are not rate-limited, so concurrent ones share one check.
+ * Serves {@code /live}, {@code /health} or {@code /ready}. Probes are not rate-limited, so concurrent ones share one check.
  * Thread-safe.
  */
 final class Probe {

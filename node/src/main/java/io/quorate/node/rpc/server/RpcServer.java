@@ -47,7 +47,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The node's HTTP server for JSON-RPC, the dashboard, {@code /health} and {@code /ready}. Thread-safe. */
+/** The node's HTTP server for JSON-RPC, the dashboard, and the health checks. Thread-safe. */
 public final class RpcServer implements AutoCloseable {
     private static final int IO_THREADS = 2;
 
@@ -100,6 +100,8 @@ public final class RpcServer implements AutoCloseable {
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,
+                // monitor.md, Health checks: a restart repairs none of the problems that a running node reports.
+                new Probe(node, workers, health -> Optional.empty()),
                 new Probe(node, workers, NodeHealth::unhealthy),
                 new Probe(
                         node,
@@ -167,6 +169,7 @@ public final class RpcServer implements AutoCloseable {
     /** Routes requests. */
     private record Service(
             RpcConfig config,
+            Probe live,
             Probe health,
             Probe ready,
             Workers workers,
@@ -178,6 +181,7 @@ public final class RpcServer implements AutoCloseable {
             AccessPolicy access)
             implements HttpService {
         private static final String ROOT = "/";
+        private static final String LIVE = "/live";
         private static final String HEALTH = "/health";
         private static final String READY = "/ready";
         private static final List<HttpMethod> READ = List.of(HttpMethod.GET, HttpMethod.HEAD);
@@ -189,6 +193,7 @@ public final class RpcServer implements AutoCloseable {
 
         Service(
                 RpcConfig config,
+                Probe live,
                 Probe health,
                 Probe ready,
                 Workers workers,
@@ -199,6 +204,7 @@ public final class RpcServer implements AutoCloseable {
                 Dashboard dashboard) {
             this(
                     config,
+                    live,
                     health,
                     ready,
                     workers,
@@ -214,7 +220,7 @@ public final class RpcServer implements AutoCloseable {
         private List<HttpMethod> allowedMethods(String path) {
             return switch (path) {
                 case ROOT -> READ_AND_CALL;
-                case HEALTH, READY -> PROBE;
+                case LIVE, HEALTH, READY -> PROBE;
                 default -> dashboard.at(path).isPresent() ? READ : List.of();
             };
         }
@@ -223,9 +229,10 @@ public final class RpcServer implements AutoCloseable {
         public Optional<HttpAnswer> refuse(HttpHead head) {
             List<HttpMethod> allowedMethods = allowedMethods(head.path());
             if (allowedMethods.isEmpty()) {
-                return Optional.of(HttpAnswer.text(
-                        HttpResponseStatus.NOT_FOUND,
-                        "not found: use POST / for JSON-RPC, GET / for the dashboard, GET /health, GET" + " /ready"));
+                return Optional.of(
+                        HttpAnswer.text(
+                                HttpResponseStatus.NOT_FOUND,
+                                "not found: use POST / for JSON-RPC, GET / for the dashboard, GET /live, GET /health, GET /ready"));
             }
             if (!allowedMethods.contains(head.method())) {
                 String names = allowedMethods.stream().map(HttpMethod::name).collect(Collectors.joining(", "));
@@ -287,6 +294,7 @@ public final class RpcServer implements AutoCloseable {
         @Override
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
             CompletableFuture<HttpAnswer> answer = switch (head.path()) {
+                case LIVE -> live.answer(mayRead(head));
                 case HEALTH -> health.answer(mayRead(head));
                 case READY -> ready.answer(mayRead(head));
                 default -> {

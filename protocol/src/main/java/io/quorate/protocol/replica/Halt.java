@@ -18,8 +18,8 @@ import java.util.TreeSet;
  */
 final class Halt {
     /**
-     * The number of ticks to wait after a quorum has reported the height. This replica sends its status in every second
-     * tick.
+     * The number of repair ticks to wait after a quorum has reported the height. This replica sends its status in every
+     * second one.
      */
     private static final int LINGER_TICKS = 8;
 
@@ -48,8 +48,8 @@ final class Halt {
         }
     }
 
-    /** Counts a tick, after this replica's status was sent. Returns true once, when the replica may be stopped. */
-    boolean onTick(ConsensusState state) {
+    /** Counts a repair tick, after this replica's status was sent. Returns true once, when the replica may be stopped. */
+    boolean onRepairTick(ConsensusState state) {
         if (!isAt(state.head().height()) || !hasQuorum(state)) {
             return false;
         }

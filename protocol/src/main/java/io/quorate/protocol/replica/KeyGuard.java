@@ -57,7 +57,7 @@ final class KeyGuard {
     private final Consensus consensus;
     private final StartupGuard startup;
     private final HistoryRelay histories;
-    private final RepairPace retries = new RepairPace();
+
     /**
      * Votes of this replica's key that this process did not cast, for blocks that are not here yet. Once the block is
      * here, its time shows whether another node cast the vote.
@@ -130,8 +130,8 @@ final class KeyGuard {
         adoptStoredVotes();
         epochSigner.onTick(effects::isExpired);
         checkUnexplained();
-        if (startup.onTick(consensus.state(), now, behind)
-                && retries.onTick(effects.rules().parameters().delta())) {
+        if (startup.onTick(
+                consensus.state(), now, behind, effects.rules().parameters().delta())) {
             request(outbox::broadcast);
         }
         trySigning(now);

@@ -11,10 +11,15 @@ final class RepairPace {
 
     private int skipped;
 
-    /** Counts a tick, and returns whether it is a <i>repair tick</i>. With a Delta of up to n seconds, every n-th is. */
+    /** Returns the number of ticks from one <i>repair tick</i> to the next, which is Delta in seconds, rounded up. */
+    static int ticks(Duration delta) {
+        return (int) Math.max(1, (delta.toMillis() + DELTA_MILLIS_PER_TICK - 1) / DELTA_MILLIS_PER_TICK);
+    }
+
+    /** Counts a tick, and returns whether it is a repair tick. */
     boolean onTick(Duration delta) {
         skipped++;
-        if (skipped * DELTA_MILLIS_PER_TICK < delta.toMillis()) {
+        if (skipped < ticks(delta)) {
             return false;
         }
         skipped = 0;

@@ -989,7 +989,7 @@ public final class Replica implements Ingress.Knowledge {
             notifyPending();
         }
         keyGuard.onTick(now, syncTarget().isPresent());
-        if (halt.onTick(state)) {
+        if (repairs && halt.onRepairTick(state)) {
             Height height = head().height();
             outbox.afterSync(() -> replicaPorts.observer().halted(height));
         }

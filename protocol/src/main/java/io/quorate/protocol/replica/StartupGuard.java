@@ -70,7 +70,7 @@ final class StartupGuard {
     /** A doppelganger that runs votes in every view, so the check ends after this many whole views. */
     private static final int DOPPELGANGER_VIEWS = 2;
 
-    /** The query is repeated at this interval, because messages may be lost. */
+    /** The query is repeated after this many repair ticks, because messages may be lost. */
     private static final int RETRY_TICKS = Replica.TICKS_PER_SECOND;
 
     /** The assumed bound on the difference between this node's clock and a leader's. */
@@ -164,7 +164,7 @@ final class StartupGuard {
      *
      * @param catchingUp whether the replica is behind. The views that it passes then are old, and show no doppelganger
      */
-    boolean onTick(ConsensusState consensus, BlockTime now, boolean catchingUp) {
+    boolean onTick(ConsensusState consensus, BlockTime now, boolean catchingUp, Duration delta) {
         if (state == SigningState.SILENCED) {
             awaitNextEpoch(consensus, now);
         }
@@ -176,7 +176,7 @@ final class StartupGuard {
             viewsObserved += ticks > 1 && !consensus.round().equals(lastRound) ? 1 : 0;
             lastRound = consensus.round();
         }
-        boolean due = isAsking() && (answers.hasUnfinished() || ticks % RETRY_TICKS == 0);
+        boolean due = isAsking() && (answers.hasUnfinished() || ticks % (RETRY_TICKS * RepairPace.ticks(delta)) == 0);
         if (due) {
             answers.nextAttempt();
         }

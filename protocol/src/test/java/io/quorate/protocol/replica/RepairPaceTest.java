@@ -4,13 +4,19 @@ import static io.quorate.protocol.replica.Solo.nullifies;
 import static io.quorate.protocol.replica.Solo.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** network.md, Gossip: what a replica repeats, it repeats more slowly if Delta is longer than a second. */
 class RepairPaceTest {
@@ -77,5 +83,43 @@ class RepairPaceTest {
         assertThat(ticksUntil(
                         solo, one -> !one.sent(Message.HistoryRequest.class).isEmpty()))
                 .isEqualTo(ticks);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {250, 2_000, 10_000})
+    void anIncompleteHistoryIsContinuedWhateverDelta(long deltaMillis) {
+        Solo solo = replica(deltaMillis);
+        solo.othersAnswer = false;
+        solo.start();
+        List<Message.HistoryRequest> asked = solo.sent(Message.HistoryRequest.class);
+        HistoryAnswer firstPage = new HistoryAnswer(
+                asked.get(asked.size() - 1).query(),
+                TestChain.signer(1).publicKey(),
+                Round.GENESIS,
+                false,
+                List.of(solo.chain.vote(0, nullifies(1))));
+        solo.from(
+                1,
+                new Message.HistoryResponse(
+                        firstPage, TestChain.signer(1).sign(SigningBytes.of(solo.chain.genesis.chain(), firstPage))));
+
+        assertThat(ticksUntil(
+                        solo,
+                        one -> one.sent(Message.HistoryRequest.class).stream()
+                                .anyMatch(request -> request.query().above().equals(round(1)))))
+                .isLessThanOrEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {250, 10_000})
+    void aReplicaReportsItsHaltHeightSeveralTimesBeforeItStops(long deltaMillis) {
+        Solo solo = replica(deltaMillis);
+        solo.haltHeight = Optional.of(Height.ZERO);
+        solo.start().status(1, round(1), 0, Round.GENESIS).status(2, round(1), 0, Round.GENESIS);
+
+        ticksUntil(solo, one -> one.halted);
+
+        assertThat(solo.halted).isTrue();
+        assertThat(solo.broadcast(Message.StatusMessage.class)).hasSize(4);
     }
 }

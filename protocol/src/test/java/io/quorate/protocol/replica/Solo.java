@@ -84,6 +84,10 @@ final class Solo implements Network {
     Optional<VotingKeys> keys = Optional.empty();
 
     boolean listens;
+
+    Optional<Height> haltHeight = Optional.empty();
+    boolean halted;
+
     /**
      * Whether all other validators answer at each start that they have no votes of this one, so that it may sign at
      * once.
@@ -137,7 +141,11 @@ final class Solo implements Network {
                 account,
                 observer());
         Replica created = new Replica(
-                new ReplicaConfig(chain.genesis, mempool).withDoppelgangerCheck(listens), replicaPorts, verifier);
+                new ReplicaConfig(chain.genesis, mempool)
+                        .withDoppelgangerCheck(listens)
+                        .haltingAt(haltHeight),
+                replicaPorts,
+                verifier);
         created.start(clock);
         replica = Optional.of(created);
         ingress = Optional.of(new Ingress(
@@ -409,6 +417,11 @@ final class Solo implements Network {
             @Override
             public void nullified(Round round, ValidatorIndex leader, NullifyReason reason) {
                 nullifyReasons.add(reason);
+            }
+
+            @Override
+            public void halted(Height height) {
+                halted = true;
             }
 
             @Override

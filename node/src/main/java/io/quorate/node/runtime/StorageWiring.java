@@ -51,6 +51,6 @@ final class StorageWiring {
         this.store = resources.add(opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, node.limits)));
         this.journal = resources.add(FileSigningJournal.open(base, node.genesis.chain(), JournalLimits.DEFAULT));
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
-        this.diskMonitor = new DiskMonitor(store.pendingWrite()::current, store::damage);
+        this.diskMonitor = new DiskMonitor(store::unfinishedWrite, store::damage);
     }
 }

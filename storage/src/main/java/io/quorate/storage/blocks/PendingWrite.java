@@ -2,7 +2,7 @@ package io.quorate.storage.blocks;
 
 import java.util.Optional;
 
-/** Shows other threads which write the replica's thread is waiting for. One thread writes; any thread may read. */
+/** Shows other threads which write a thread is waiting for. One thread writes; any thread may read. */
 public final class PendingWrite {
     /**
      * A write or sync that has not returned yet.

@@ -96,6 +96,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private final Database database;
     private final BackgroundWriter background;
     private final PendingWrite pendingWrite = new PendingWrite();
+    private final PendingWrite backgroundWrite = new PendingWrite();
 
     private final RecentState recent;
 
@@ -383,7 +384,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         // consensus.md, Persist before send: the last block of an epoch is written before the first vote of the next
         // one.
         if (commit.next().isEmpty() && block.header().bodySize() + log.length >= BACKGROUND_BYTES) {
-            pendingWrite.run(WRITE_TARGET, () -> background.start(() -> writeBatch(batch)));
+            pendingWrite.run(
+                    WRITE_TARGET,
+                    () -> background.start(() -> backgroundWrite.run(WRITE_TARGET, () -> writeBatch(batch))));
         } else {
             write(batch);
         }
@@ -500,6 +503,11 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** The write that the committing thread waits for. That thread may run its other writes through it, too. */
     public PendingWrite pendingWrite() {
         return pendingWrite;
+    }
+
+    /** The oldest write that has not returned yet, in the background or on the committing thread. Thread-safe. */
+    public Optional<PendingWrite.Write> unfinishedWrite() {
+        return backgroundWrite.current().or(pendingWrite::current);
     }
 
     /** The parts of the database that reads or compactions could not read. Thread-safe; never waits for the disk. */

@@ -21,6 +21,9 @@ public final class RequestServer {
      */
     private static final int REQUEST_COST_BYTES = 4 * 1024;
 
+    /** The cost of each vote in the answer to a request. There may be one of every validator. */
+    private static final int VOTE_COST_BYTES = 1024;
+
     private static final int STATUS_COST_BYTES = 64 * 1024;
 
     /**
@@ -118,7 +121,9 @@ public final class RequestServer {
         List<Certificate> certificates = state.certificates(round.view());
         certificates.forEach(certificate -> answer(from, new Message.CertificateMessage(certificate)));
         if (certificates.isEmpty()) {
-            state.votes(round.view()).forEach(vote -> answer(from, new Message.VoteMessage(vote)));
+            List<Vote> votes = state.votes(round.view());
+            charge(from, (long) votes.size() * VOTE_COST_BYTES);
+            votes.forEach(vote -> answer(from, new Message.VoteMessage(vote)));
         }
     }
 

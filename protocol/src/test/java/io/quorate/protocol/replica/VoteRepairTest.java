@@ -86,6 +86,18 @@ class VoteRepairTest {
     }
 
     @Test
+    void requestedVotesCountAgainstTheQuota() {
+        Solo holder = holderOfTheVotes(0);
+        holder.sent.clear();
+        for (int request = 0; request < 2_000; request++) {
+            holder.from(ASKER, new Message.VoteRequest(round(1)));
+        }
+
+        // The quota of a tick is 4 MiB, of which a request takes 4 KiB and each of its votes 1 KiB.
+        assertThat(holder.sent(Message.VoteMessage.class)).hasSize(VOTERS.length * (4_096 / (4 + VOTERS.length) + 1));
+    }
+
+    @Test
     void aCopyOfAVoteReachesTheReplicaWithoutASecondSignatureCheck() {
         HashScheme votes = new HashScheme();
         Solo solo = new Solo(chain, 0, 400, votes).start();

@@ -96,7 +96,7 @@ public record NodeKeys(
                 && votes.newest() != operator.scheme()) {
             LoggerFactory.getLogger("quorate.node")
                     .warn(
-                            "the operator key is Ed25519, so a quantum computer could replace this validator: use an operator key of {}",
+                            "the operator key is Ed25519, so a quantum computer could sign as this member: use an operator key of {}",
                             votes.newest().id());
         }
         KeyEntry node =

@@ -81,6 +81,11 @@ final class ModuleContexts {
         }
 
         @Override
+        public boolean isExpelled(String member) {
+            return getOrDefault(Members.MEMBERS, member).getExpelled();
+        }
+
+        @Override
         public Optional<PublicKey> instanceKey(String instance) {
             return new Members(scope.state()).instance(instance).map(Sender::address);
         }

@@ -103,13 +103,9 @@ public final class Members {
 
     /** The active owner, operator, node and instance keys of a member, by address. */
     public List<Sender.Active> keysOf(Member member) {
-        int count = 1
-                + member.getServiceKeys().getActive()
-                + member.getInstanceKeys().getActive();
         String prefix = rosterPrefix(member);
-        return tables.scan(ROSTER, prefix, count).stream()
+        return tables.scanPrefix(ROSTER, prefix, Integer.MAX_VALUE).stream()
                 .map(Map.Entry::getKey)
-                .filter(entry -> entry.startsWith(prefix))
                 .flatMap(entry -> sender(PublicKey.fromHex(entry.substring(prefix.length()))).active().stream())
                 .toList();
     }

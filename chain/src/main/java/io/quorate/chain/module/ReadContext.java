@@ -22,6 +22,12 @@ public interface ReadContext extends StateReader {
     /** The account that holds a member's stake, also after its expulsion; empty if there is no such member. */
     Optional<PublicKey> memberAccount(String member);
 
+    /**
+     * Whether a proposal has expelled a member, even earlier in this block; false if there is no such member. An
+     * expulsion is permanent: no key of the member sends a call again, and nobody else gets its name.
+     */
+    boolean isExpelled(String member);
+
     /** The address of the key of a member's instance, by its full name; empty if it has none, or a revoked one. */
     Optional<PublicKey> instanceKey(String instance);
 

@@ -23,5 +23,28 @@ public interface StateReader {
      * @param limit maximum number of entries
      * @throws IllegalArgumentException if the table is not sorted
      */
-    <V extends Message> List<Map.Entry<String, V>> scan(Table<V> table, String from, int limit);
+    default <V extends Message> List<Map.Entry<String, V>> scan(Table<V> table, String from, int limit) {
+        return scanPrefix(table, "", from, limit);
+    }
+
+    /**
+     * The first entries of a sorted table whose keys begin with a prefix, in the order of {@link #scan}. End the prefix
+     * with a separator: {@code "acme"} also finds the keys of {@code "acme2/"}, and {@code "acme/"} does not.
+     *
+     * @param limit maximum number of entries
+     * @throws IllegalArgumentException if the table is not sorted
+     */
+    default <V extends Message> List<Map.Entry<String, V>> scanPrefix(Table<V> table, String prefix, int limit) {
+        return scanPrefix(table, prefix, "", limit);
+    }
+
+    /**
+     * The entries of a sorted table whose keys begin with a prefix and are not below {@code from}. Work is charged for
+     * the entries that are returned and for the pages of the index that lead to them, but for no other entry.
+     *
+     * @param from a whole key, including the prefix. To continue after a key, append {@code "\0"} to it
+     * @param limit maximum number of entries
+     * @throws IllegalArgumentException if the table is not sorted
+     */
+    <V extends Message> List<Map.Entry<String, V>> scanPrefix(Table<V> table, String prefix, String from, int limit);
 }

@@ -44,18 +44,25 @@ final class SortedIndex {
         this.lastPage = page.getLastPage();
     }
 
-    /** Up to {@code limit} keys, ascending, of those that are not below {@code from}. */
-    static List<String> keys(ReadableState state, Table<?> table, String from, int limit) {
-        ByteString lowest = ByteString.copyFromUtf8(from);
+    /** Up to {@code limit} keys, ascending, of those that begin with a prefix and are not below {@code from}. */
+    static List<String> keys(ReadableState state, Table<?> table, String prefix, String from, int limit) {
+        ByteString common = ByteString.copyFromUtf8(prefix);
+        ByteString lowest = Collections.max(List.of(common, ByteString.copyFromUtf8(from)), ORDER);
         List<String> found = new ArrayList<>();
         Deque<Long> pending = new ArrayDeque<>(List.of(ROOT));
         while (found.size() < limit && !pending.isEmpty()) {
             IndexPage page = read(state, table, pending.pop());
             if (page.getChildrenCount() == 0) {
-                page.getKeysList().stream()
-                        .filter(key -> ORDER.compare(key, lowest) >= 0)
-                        .limit(limit - found.size())
-                        .forEach(key -> found.add(key.toStringUtf8()));
+                for (ByteString key : page.getKeysList()) {
+                    if (ORDER.compare(key, lowest) < 0) {
+                        continue;
+                    }
+                    // The keys with a prefix are adjacent, so none follows the first key that lacks it.
+                    if (found.size() == limit || !key.startsWith(common)) {
+                        return found;
+                    }
+                    found.add(key.toStringUtf8());
+                }
             }
             int first = position(page.getKeysList(), lowest);
             for (int at = page.getChildrenCount() - 1; at >= first; at--) {

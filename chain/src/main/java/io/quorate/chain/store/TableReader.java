@@ -22,11 +22,16 @@ public class TableReader implements StateReader {
     }
 
     @Override
-    public final <V extends Message> List<Map.Entry<String, V>> scan(Table<V> table, String from, int limit) {
+    public final <V extends Message> List<Map.Entry<String, V>> scanPrefix(
+            Table<V> table, String prefix, String from, int limit) {
         if (!table.isSorted()) {
             throw new IllegalArgumentException("declare " + table + " with Table.sorted to scan it");
         }
-        return SortedIndex.keys(state, table, from, limit).stream()
+        if (TableKeys.find(table, prefix).isEmpty()) {
+            // No key has this prefix. Encoding it would turn an unpaired surrogate into a '?', which keys may have.
+            return List.of();
+        }
+        return SortedIndex.keys(state, table, prefix, from, limit).stream()
                 .map(key -> Map.entry(key, get(table, key).orElseThrow()))
                 .toList();
     }

@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Int64Value;
 import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.state.Overlay;
+import io.quorate.chain.work.WorkMeter;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +51,14 @@ class SortedTableTest {
                     .as("step %d", step)
                     .isEqualTo(
                             model.tailMap(key).entrySet().stream().limit(limit).toList());
+            String prefix = key.substring(0, random.nextInt(key.length() + 1));
+            String from = step % 2 == 0 ? key : Integer.toString(random.nextInt(5_000));
+            assertThat(store.scanPrefix(TABLE, prefix, from, limit))
+                    .as("step %d", step)
+                    .isEqualTo(model.subMap(prefix, prefix + "z").entrySet().stream()
+                            .filter(entry -> entry.getKey().compareTo(from) >= 0)
+                            .limit(limit)
+                            .toList());
         }
         assertThat(state.changes().values()).containsOnly(Optional.empty());
     }
@@ -58,6 +69,50 @@ class SortedTableTest {
         ordered.forEach(key -> store.put(TABLE, key, Int64Value.of(1)));
 
         assertThat(store.scan(TABLE, "", 10)).map(Map.Entry::getKey).isEqualTo(ordered);
+    }
+
+    @Test
+    void aPrefixScanPaysForItsOwnEntriesAndNotForThoseAfterThem() {
+        for (int number = 0; number < 2_000; number++) {
+            store.put(TABLE, (number < 3 ? "a/" : "b/") + number, Int64Value.of(number));
+        }
+
+        long three = work(reader -> reader.scan(TABLE, "a/", 3));
+
+        assertThat(work(reader -> reader.scanPrefix(TABLE, "a/", Integer.MAX_VALUE)))
+                .isPositive()
+                .isEqualTo(three);
+        assertThat(work(reader -> reader.scanPrefix(TABLE, "aa", Integer.MAX_VALUE)))
+                .isPositive()
+                .isLessThan(three);
+    }
+
+    private long work(Consumer<StateReader> read) {
+        Overlay metered = new Overlay(state);
+        read.accept(new TableReader(metered));
+        return metered.meter().used();
+    }
+
+    @Test
+    void theWorkLimitEndsAPrefixScanWhateverItsOwnLimit() {
+        for (int number = 0; number < 1_000; number++) {
+            store.put(TABLE, "a/" + number, Int64Value.of(number));
+        }
+        StateReader limited = new TableReader(new Overlay(state, new WorkMeter(100_000)));
+
+        assertThatThrownBy(() -> limited.scanPrefix(TABLE, "a/", Integer.MAX_VALUE))
+                .isInstanceOf(WorkMeter.ExhaustedException.class);
+    }
+
+    @Test
+    void aPrefixIsComparedByItsUtf8Bytes() {
+        List.of("?", "a", "a/", "a/\uffff", "a/\uD83D\uDE80", "a0", "\uD83D\uDE80")
+                .forEach(key -> store.put(TABLE, key, Int64Value.of(1)));
+
+        assertThat(store.scanPrefix(TABLE, "a/", 10))
+                .map(Map.Entry::getKey)
+                .containsExactly("a/", "a/\uffff", "a/\uD83D\uDE80");
+        assertThat(store.scanPrefix(TABLE, "\uD83D", 10)).isEmpty();
     }
 
     @Test

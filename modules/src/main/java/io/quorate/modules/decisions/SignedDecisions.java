@@ -55,8 +55,7 @@ public final class SignedDecisions {
      */
     public static List<Waiting> waiting(StateReader state, String member, String after, int limit) {
         String prefix = member + "/";
-        return state.scan(WAITING, prefix + after + "\0", limit).stream()
-                .filter(entry -> entry.getKey().startsWith(prefix))
+        return state.scanPrefix(WAITING, prefix, prefix + after + "\0", limit).stream()
                 .map(entry -> new Waiting(
                         Names.of(member, entry.getKey().substring(entry.getKey().lastIndexOf('/') + 1)),
                         Decisions.find(state, entry.getValue().getTopic()).orElseThrow(),

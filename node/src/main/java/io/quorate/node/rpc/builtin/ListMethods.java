@@ -48,9 +48,8 @@ record ListMethods(StateReads reads) {
                 .orElse(prefix);
         return reads.read(options, call.caller(), (state, asOf) -> {
             List<String> found = new TableReader(state)
-                    .scan(Members.INSTANCES, from, PAGE + 1).stream()
+                    .scanPrefix(Members.INSTANCES, prefix, from, PAGE + 1).stream()
                             .map(Map.Entry::getKey)
-                            .filter(name -> name.startsWith(prefix))
                             .toList();
             return new LedgerAnswers.Instances(
                     found.stream()

@@ -28,7 +28,8 @@ public final class Statement {
      * The description as text. User-chosen values are escaped by {@link Quoted}, so they can neither control a terminal
      * nor pass for a part of the statement.
      *
-     * @param schemas those of the genesis that the receipt was verified with: see {@link OfflineVerifier#schemas}
+     * @param schemas those of the genesis that the receipt was verified with: see {@link OfflineVerifier#schemas}.
+     *     After an upgrade, those of the new modules decode more
      */
     public static String of(Outcome.Proven proven, ModuleSchemas schemas) {
         BlockHeader block = proven.under();
@@ -70,6 +71,14 @@ public final class Statement {
                             .toList());
         }
         return out;
+    }
+
+    /** Whether the receipt proves an entry of a table that these schemas cannot decode, so that it is shown in hex. */
+    public static boolean isUndecoded(Outcome.Proven proven, ModuleSchemas schemas) {
+        return proven.claim() instanceof Receipt.Entry entry
+                && entry.kind().contains("/")
+                && entry.value().isPresent()
+                && decoded(entry, schemas).isEmpty();
     }
 
     private static void describe(String kind, byte[] value, BlockTime time, ObjectNode out) {
@@ -123,8 +132,7 @@ public final class Statement {
                     name + " " + decision(ProvenDecision.of(proven).orElseThrow());
                 case LedgerEntries.KEY -> name + " " + stored(StoredValue.fromBytes(value));
                 default ->
-                    name + " has the entry " + HexFormat.of().formatHex(value)
-                            + " (the schemas of genesis do not describe it)";
+                    name + " has the entry " + HexFormat.of().formatHex(value) + " (no known schema describes it)";
             };
         } catch (IllegalArgumentException e) {
             // The entry is proven, but this program does not know its format.

@@ -38,8 +38,11 @@ public record Configuration(Genesis genesis, ReadableState state) {
     static final Table<GovernanceProto.Configuration> CURRENT =
             Table.of(Governance.MODULE, "configuration", GovernanceProto.Configuration.getDefaultInstance());
     static final Table<Pending> PENDING = Table.of(Governance.MODULE, "pending", Pending.getDefaultInstance());
-    static final Table<GovernanceProto.Module> MODULES =
+
+    /** The modules that differ from genesis, by name. */
+    public static final Table<GovernanceProto.Module> MODULES =
             Table.of(Governance.MODULE, "modules", GovernanceProto.Module.getDefaultInstance());
+
     static final Table<UpgradePlan> UPGRADE = Table.of(Governance.MODULE, "upgrade", UpgradePlan.getDefaultInstance());
 
     /** Replaced parameters, by the last epoch in which they applied. */
@@ -98,7 +101,8 @@ public record Configuration(Genesis genesis, ReadableState state) {
         return merge(modules(), upgrade.getModulesList());
     }
 
-    private static List<ModuleSpec> merge(List<ModuleSpec> modules, List<GovernanceProto.Module> changes) {
+    /** Modules with some of them replaced, and others added. */
+    public static List<ModuleSpec> merge(List<ModuleSpec> modules, List<GovernanceProto.Module> changes) {
         Map<String, ModuleSpec> merged = new LinkedHashMap<>();
         modules.forEach(spec -> merged.put(spec.name(), spec));
         for (GovernanceProto.Module change : changes) {

@@ -1,7 +1,6 @@
 package io.quorate.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.chain.ModuleSchemas;
@@ -19,7 +18,7 @@ import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 
 /** Prints what {@code quorate verify} found out about a receipt. Of a refused one it prints no content. */
-record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
+record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, boolean json) {
 
     void print(Outcome outcome) {
         if (json) {
@@ -60,7 +59,7 @@ record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
         terminal.show(verdict);
         text.printDetails(approval);
         if (outcome instanceof Outcome.Proven proven) {
-            terminal.print("receipt    " + Statement.of(proven, GenesisFormat.schemas(genesis)));
+            terminal.print("receipt    " + Statement.of(proven, schemas));
             if (approval instanceof Approval.Approved
                     && text.expected().maxAge().isEmpty()) {
                 terminal.print(
@@ -79,8 +78,11 @@ record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
             return;
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
-        terminal.print("proven: " + Statement.of(proven, GenesisFormat.schemas(genesis)));
+        terminal.print("proven: " + Statement.of(proven, schemas));
         ReceiptTrust.decision(proven).ifPresent(decision -> DecisionText.print(DecisionJson.whole(decision), terminal));
+        if (Statement.isUndecoded(proven, schemas)) {
+            terminal.print("note: to decode the entry, pass the jar of the module that wrote it with --module");
+        }
         printAssumptions(proven);
     }
 
@@ -101,7 +103,6 @@ record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
                     .put("reason", refused.reason());
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
-        ModuleSchemas schemas = GenesisFormat.schemas(genesis);
         ObjectNode result = Json.object().put("proven", true).put("statement", Statement.of(proven, schemas));
         result.setAll(Statement.members(proven, schemas));
         ReceiptTrust.decision(proven)

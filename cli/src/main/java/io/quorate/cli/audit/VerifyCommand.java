@@ -32,10 +32,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         header = "Verify a receipt offline against the genesis file, or a node's database and journal.",
-        description =
-                "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a"
-                        + " usage error. To check an approval, use --policy, --decision and the artifact's --file. The command then"
-                        + " verifies the approvers' own signatures and prints a row for each vote, and the status is 0 only if the policy is met.%n",
+        description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a"
+                + " usage error. To check an approval, use --policy, --decision and the artifact's --file. The command then"
+                + " verifies the approvers' own signatures and prints a row for each vote, and the status is 0 only if the policy is met."
+                + " To decode an entry of a module that an upgrade added or changed, pass its jar with --module.%n",
         sortOptions = false,
         footer = {
             "",
@@ -111,7 +111,7 @@ public final class VerifyCommand implements Callable<Integer> {
             return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.pin()) ? 0 : 1;
         }
         Genesis genesis = Chains.load(chain);
-        ReceiptReport report = new ReceiptReport(genesis, terminal, json);
+        ReceiptReport report = new ReceiptReport(genesis, modules.schemas(genesis), terminal, json);
         Optional<Policy> policy = policyFile.read(trusted);
         if (policy.isPresent()) {
             return checkApproval(genesis, policy.get(), report);

@@ -96,7 +96,8 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
     }
 
     private ModuleAnswers.Called signLocally(SigningClient local, List<ModuleCall> calls) throws InterruptedException {
-        ModuleSchemas schemas = local.schemas();
+        ModuleSchemas schemas =
+                local.schemas(calls.stream().map(ModuleCall::module).distinct().toList());
         List<Operation> operations = new ArrayList<>();
         for (ModuleCall call : calls) {
             Message message = OperatorException.check(

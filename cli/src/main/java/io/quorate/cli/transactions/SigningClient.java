@@ -1,6 +1,6 @@
 package io.quorate.cli.transactions;
 
-import io.quorate.api.genesis.GenesisFormat;
+import com.google.protobuf.Message;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ResultJson;
@@ -11,9 +11,12 @@ import io.quorate.api.rpc.LedgerAnswers.Identity;
 import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.module.Table;
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.staking.StakingFailures;
 import io.quorate.chain.staking.StakingOperation;
@@ -34,6 +37,7 @@ import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -41,6 +45,7 @@ import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -141,10 +146,14 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
 
     private Optional<MembersProto.Key> provenKey(ReceiptTrust trust) throws InterruptedException {
         String key = signer.publicKey().address().toHex();
-        About entry = new About.TableEntry(Members.KEYS, key);
+        return provenEntry(trust, Members.KEYS, key, "the member of key " + key);
+    }
+
+    private <V extends Message> Optional<V> provenEntry(ReceiptTrust trust, Table<V> table, String key, String what)
+            throws InterruptedException {
         Outcome.Proven proven =
-                client.typed("chain.receipt", node -> trust.prove(node, entry, "the member of key " + key));
-        return ((Receipt.Entry) proven.claim()).value().map(Members.KEYS::decode);
+                client.typed("chain.receipt", node -> trust.prove(node, new About.TableEntry(table, key), what));
+        return ((Receipt.Entry) proven.claim()).value().map(table::decode);
     }
 
     /** A final, successful transaction. */
@@ -184,11 +193,27 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
         return perform(Ledger.SCHEMAS, operations);
     }
 
-    /** The schemas of the modules: from genesis if it is known, otherwise as the node reports them. */
-    ModuleSchemas schemas() throws InterruptedException {
-        return verifier.isPresent()
-                ? GenesisFormat.schemas(verifier.get().genesis())
-                : client.typed("module.list", QuorateClient::schemas);
+    /**
+     * The schemas for calls of these modules. With a known genesis, they come from it, unless a receipt proves that an
+     * upgrade has added or replaced a module. Otherwise the node is trusted.
+     */
+    ModuleSchemas schemas(List<String> modules) throws InterruptedException {
+        if (verifier.isEmpty()) {
+            return client.typed("module.list", QuorateClient::schemas);
+        }
+        ReceiptTrust trust = verifier.get();
+        List<ModuleSpec> founding = trust.genesis().modules();
+        // No upgrade replaces a built-in module by a jar, so these need no receipt.
+        ModuleSchemas builtIn = Ledger.SCHEMAS.forModules(
+                founding.stream().filter(spec -> spec.jar().isEmpty()).toList());
+        List<GovernanceProto.Module> changed = new ArrayList<>();
+        for (String module : modules) {
+            if (builtIn.find(module).isEmpty()) {
+                provenEntry(trust, Configuration.MODULES, module, "the module " + Quoted.of(module))
+                        .ifPresent(changed::add);
+            }
+        }
+        return Ledger.SCHEMAS.forModules(Configuration.merge(founding, changed));
     }
 
     /** Like {@link #perform(Operation...)}, for operations of any of these modules. */

@@ -111,7 +111,9 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
         if (!decision.status(context.time()).isClosed()) {
             throw UNDECIDED.reject(decision.topic());
         }
-        boolean pay = decision.result(context.time()).filter("pay"::equals).isPresent();
+        // An expelled member can send no call, so what it was paid would be lost for ever.
+        boolean pay = decision.result(context.time()).filter("pay"::equals).isPresent()
+                && !context.isExpelled(terms.getPayee());
         add(context, pay ? terms.getPayee() : hold.getPayer(), terms.getAmount());
         return hold.toBuilder()
                 .setStatus(pay ? Hold.Status.PAID : Hold.Status.REFUNDED)

@@ -155,6 +155,48 @@ class EscrowTest {
         assertEquals(70, balance("alice"));
     }
 
+    @Test
+    void refundsIfThePayeeWasExpelled() {
+        escrow.send("alice", open(ORDER, ELECTORS));
+        escrow.call("alice", hold(ORDER, 30));
+        decide("pay");
+        escrow.expelMember("bob");
+
+        assertEquals(Hold.Status.REFUNDED, escrow.call("alice", settle(ORDER)).getStatus());
+        assertEquals(List.of(100L, 0L), List.of(balance("alice"), balance("bob")));
+    }
+
+    @Test
+    void aBalanceSurvivesTheReplacementOfAnOperatorKey() {
+        escrow.addOperatorKey("alice", "alice's new key");
+        escrow.revokeKey("alice");
+
+        escrow.send("alice's new key", open(ORDER, ELECTORS));
+        assertEquals("alice", escrow.call("alice's new key", hold(ORDER, 30)).getPayer());
+        assertEquals(70, balance("alice"));
+    }
+
+    @Test
+    void aNewMemberBeginsWithoutFunds() {
+        escrow.admitMember("carol");
+        escrow.send("carol", open("carol/order", ELECTORS));
+
+        assertEquals(Escrow.NO_FUNDS.with(0), escrow.fails("carol", hold("carol/order", 1)));
+    }
+
+    @Test
+    void anUpgradeIndexesTheHoldsThatExistAlready() {
+        escrow.send("alice", open(ORDER, ELECTORS), open("alice/second", ELECTORS));
+        escrow.call("alice", hold(ORDER, 30));
+
+        escrow = escrow.upgrade(new IndexedEscrow());
+        escrow.call("alice", hold("alice/second", 5));
+
+        assertEquals(List.of(ORDER, "alice/second"), IndexedEscrow.holdsFor(escrow.state(), "bob"));
+        assertEquals(List.of(), IndexedEscrow.holdsFor(escrow.state(), "bo"));
+        assertEquals(65, balance("alice"));
+    }
+
     @TestFactory
     Stream<DynamicTest> noFaultCreatesOrLosesMoney() {
         return ModuleCluster.of(new Escrow(), SETTINGS)

@@ -2,45 +2,23 @@ package io.quorate.testkit;
 
 import com.google.protobuf.Message;
 import io.quorate.chain.Chain;
-import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.Ledger;
-import io.quorate.protocol.memory.MemoryState;
-import io.quorate.protocol.port.Application;
-import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.ModuleSpec;
-import io.quorate.protocol.types.Rejection;
-import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.VotingPower;
-import io.quorate.simulator.module.Divergence;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -55,56 +33,20 @@ import java.util.stream.Stream;
  * real clock; a difference fails the test and names the first key that differs. So does an exception in {@code beginBlock}.
  * Run the test with assertions enabled, as Maven and Gradle do by default, because nodes enable them in modules.
  *
- * <p>The chain is a production chain of the members that the test names. A sender is the name of a member, for its operator
- * key, or the full name of a {@linkplain #registerInstance registered instance}, for that instance's key. Not thread-safe.
+ * <p>The chain is a production chain of the members that the test names. A sender is the name of a key: a member's name
+ * for its first operator key, the name of an {@linkplain #addOperatorKey added operator key}, or the full name of a
+ * {@linkplain #registerInstance registered instance}. The chain refuses a transaction of an unknown or revoked key, or of
+ * an expelled member, before any module sees it, and the test then fails. Not thread-safe.
  */
 public final class ModuleTester<C extends Message, R extends Message, Q extends Message> {
-    private static final Duration SECOND = Duration.ofSeconds(1);
-
-    private final SimulatedScheme scheme = new SimulatedScheme(0);
-    private final MemoryState state = new MemoryState();
     private final ModuleSchema<?, C, R, Q> schema;
-    private final Genesis genesis;
-    private final Chain chain;
+    private final MemoryChain chain;
+    private final Consortium members;
 
-    /** The unexpected exceptions in the latest block or query, by method. */
-    private final Map<String, Throwable> exceptions = new TreeMap<>();
-
-    private Height height = Height.ZERO;
-    private BlockTime time = new BlockTime(Instant.parse("2030-01-01T00:00:00Z").toEpochMilli());
-    private List<Event> events = List.of();
-    private long salt;
-
-    private ModuleTester(ChainModule<?, C, R, Q> module, ModuleSpec spec, List<String> members) {
-        if (members.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "a chain needs at least one member: name those that send the test's calls");
-        }
-        this.schema = module.schema();
-        this.genesis = new Genesis(
-                        new ChainId(Hash.ZERO),
-                        "test",
-                        false,
-                        time,
-                        scheme.id(),
-                        SECOND,
-                        SECOND,
-                        Duration.ofDays(1),
-                        new BlockLimits(1 << 20, 5_000),
-                        members.stream()
-                                .map(name -> new Genesis.Member(
-                                        name, account("consensus key of " + name), account(name), new VotingPower(100)))
-                                .toList())
-                .withStorageBudget(StorageBudget.UNLIMITED)
-                .withModules(
-                        Stream.concat(Ledger.SPECS.stream(), Stream.of(spec)).toList());
-        this.chain = new Chain(
-                genesis,
-                Stream.concat(Ledger.MODULES.stream(), Stream.of(module)).toList(),
-                scheme,
-                scheme,
-                (name, method, exception) -> exceptions.put(method, exception));
-        commit(() -> chain.genesis(genesis));
+    private ModuleTester(ModuleSchema<?, C, R, Q> schema, MemoryChain chain, Consortium members) {
+        this.schema = schema;
+        this.chain = chain;
+        this.members = members;
     }
 
     /** Starts a chain of these members, each with a stake of 100, with the module's default settings. */
@@ -120,7 +62,19 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
      */
     public static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleTester<C, R, Q> of(
             ChainModule<S, C, R, Q> module, S settings, String... members) {
-        return new ModuleTester<>(module, module.schema().spec(settings), List.of(members));
+        if (members.length == 0) {
+            throw new IllegalArgumentException(
+                    "a chain needs at least one member: name those that send the test's calls");
+        }
+        SimulatedScheme scheme = new SimulatedScheme(0);
+        MemoryChain chain = new MemoryChain(
+                scheme,
+                Stream.of(members)
+                        .map(member -> Consortium.founder(scheme, member))
+                        .toList(),
+                module,
+                module.schema().spec(settings));
+        return new ModuleTester<>(module.schema(), chain, new Consortium(chain));
     }
 
     /**
@@ -129,11 +83,53 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
      * @param prefixes of the names that it may write, without the member
      */
     public void registerInstance(String instance, String... prefixes) {
-        String member = Names.member(Names.requireFull("an instance", instance)).orElseThrow();
-        send(
-                member,
-                KeyPossession.registerInstance(
-                        instance, scheme.signerOf(instance), account(member), List.of(prefixes)));
+        members.registerInstance(instance, List.of(prefixes));
+    }
+
+    /** Gives a member another operator key. The name of the key is then a sender, and may be any that is not in use. */
+    public void addOperatorKey(String member, String key) {
+        members.addOperatorKey(member, key);
+    }
+
+    /** Revokes the operator key or instance key of a sender. */
+    public void revokeKey(String sender) {
+        members.revokeKey(sender);
+    }
+
+    /** Admits a member without stake, by a proposal that the validators approve. Its name is then a sender. */
+    public void admitMember(String member) {
+        members.admit(member);
+    }
+
+    /** Expels a member, by a proposal that the validators approve. At least one of the founders must remain. */
+    public void expelMember(String member) {
+        members.expel(member);
+    }
+
+    /**
+     * Executes an upgrade that must succeed. It replaces the module of the same name, which keeps its settings, or adds
+     * the module with its default settings. The latest block is then the one in which the migration ran.
+     *
+     * @return a tester of the new module on the same chain. This one remains usable, as a client that was not updated
+     */
+    public <C2 extends Message, R2 extends Message, Q2 extends Message> ModuleTester<C2, R2, Q2> upgrade(
+            ChainModule<?, C2, R2, Q2> module) {
+        members.require(members.upgrade(module, Optional.empty()));
+        return new ModuleTester<>(module.schema(), chain, members);
+    }
+
+    /** As {@link #upgrade(ChainModule)}, with new settings. */
+    public <S extends Message, C2 extends Message, R2 extends Message, Q2 extends Message>
+            ModuleTester<C2, R2, Q2> upgrade(ChainModule<S, C2, R2, Q2> module, S settings) {
+        members.require(members.upgrade(module, Optional.of(Encoding.embed(settings))));
+        return new ModuleTester<>(module.schema(), chain, members);
+    }
+
+    /** Executes an upgrade that must be refused or cancelled, and returns the code. The old modules stay in force. */
+    public String upgradeFails(ChainModule<?, ?, ?, ?> module) {
+        return members.upgrade(module, Optional.empty())
+                .orElseThrow(() -> new AssertionError("the upgrade was expected to fail, but succeeded"))
+                .code();
     }
 
     /** The account of a sender's name, here and in a {@link ModuleCluster}. */
@@ -159,50 +155,36 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
 
     /** Executes operations of any modules, such as votes, in one transaction that must succeed. */
     public TransactionResult.Ok send(String sender, Operation... operations) {
-        Transaction transaction = transaction(sender, operations);
-        TransactionResult result = block(transaction).get(0);
-        if (result instanceof TransactionResult.Failed failed) {
-            // Admission has the reason why a call is malformed, which the result lacks.
-            throw failure(chain.checkAdmission(state, time, transaction)
-                    .filter(rejection -> rejection.code().equals(failed.code()))
-                    .orElse(new Rejection(failed.code(), chain.schemas().message(failed))));
-        }
-        return (TransactionResult.Ok) result;
+        return chain.send(sender, operations);
     }
 
     /** A transaction for the next {@link #block}. */
     public Transaction transaction(String sender, Operation... operations) {
-        Transaction.Draft draft = new Transaction.Draft(
-                genesis.chain(),
-                account(sender),
-                new Transaction.Salt(0, salt++),
-                time.plus(Duration.ofHours(1)),
-                Stream.of(operations).map(Operation::encode).toList());
-        return draft.signed(scheme.signerOf(sender).sign(draft.signingBytes()));
+        return chain.transaction(sender, operations);
     }
 
     /** Executes a block, whose transactions may fail, and returns their results. */
     public List<TransactionResult> block(Transaction... transactions) {
-        return block(SECOND, List.of(transactions));
+        return chain.block(MemoryChain.SECOND, List.of(transactions));
     }
 
     /** Executes an empty block, this much later than the last. */
     public void advance(Duration duration) {
-        block(duration, List.of());
+        chain.block(duration, List.of());
     }
 
     /** Runs a query that must succeed, and returns its answer. */
     public <A extends Message> A query(Q request, Class<A> type) {
-        Chain.Answer answer = answer(request);
+        Chain.Answer answer = chain.query(schema.name(), request);
         if (answer instanceof Chain.Answer.Rejected refused) {
-            throw failure(refused.rejection());
+            throw chain.failure(refused.rejection());
         }
         return type.cast(((Chain.Answer.Found) answer).message());
     }
 
     /** Runs a query that must fail, and returns its code. */
     public String queryFails(Q request) {
-        if (answer(request) instanceof Chain.Answer.Rejected refused) {
+        if (chain.query(schema.name(), request) instanceof Chain.Answer.Rejected refused) {
             return refused.rejection().code();
         }
         throw new AssertionError("the query was expected to fail, but succeeded");
@@ -210,60 +192,16 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
 
     /** The tables of all modules. */
     public StateReader state() {
-        return new TableReader(state);
+        return new TableReader(chain.state());
     }
 
     /** The events of the latest block. */
     public List<Event> events() {
-        return events;
+        return chain.events();
     }
 
     /** The time of the latest block. */
     public BlockTime time() {
-        return time;
-    }
-
-    private Chain.Answer answer(Q request) {
-        exceptions.clear();
-        return chain.query(state, height, time, schema.name(), Encoding.embed(request));
-    }
-
-    private List<TransactionResult> block(Duration later, List<Transaction> transactions) {
-        time = time.plus(later);
-        height = height.next();
-        BlockContext block =
-                new BlockContext(height, new Epoch(1), time, genesis.validators(), new ValidatorIndex(0), false);
-        return commit(() -> chain.execute(state, block, transactions));
-    }
-
-    private List<TransactionResult> commit(Supplier<Application.Outcome> block) {
-        exceptions.clear();
-        Execution first = valid(block.get());
-        for (long millis = System.currentTimeMillis(); System.currentTimeMillis() == millis; ) {
-            Thread.onSpinWait();
-        }
-        Divergence.between(first, valid(block.get()), chain.schemas()).ifPresent(difference -> {
-            throw new AssertionError("a module is not deterministic: in block " + height + " " + difference);
-        });
-        if (exceptions.containsKey("beginBlock")) {
-            throw new AssertionError("beginBlock failed in block " + height, exceptions.get("beginBlock"));
-        }
-        state.apply(first.changes());
-        events = first.events();
-        return first.results();
-    }
-
-    private Execution valid(Application.Outcome outcome) {
-        if (outcome instanceof Application.Outcome.Invalid invalid) {
-            throw failure(invalid.rejection());
-        }
-        return (Execution) outcome;
-    }
-
-    private AssertionError failure(Rejection rejection) {
-        return exceptions.values().stream()
-                .findFirst()
-                .map(cause -> new AssertionError(rejection.code() + ": " + cause, cause))
-                .orElseGet(() -> new AssertionError(rejection.code() + ": " + rejection.message()));
+        return chain.time();
     }
 }

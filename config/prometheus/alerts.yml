@@ -94,6 +94,32 @@ groups:
           summary: "the clock of {{ $labels.validator }} differs by {{ $value }} s from most validators' clocks"
           description: "Check NTP on that validator's machine."
 
+      # In the last 14 days, or in the last quarter of the lifetime if that is shorter, as in the node's log.
+      - alert: CertificateExpiring
+        expr: (rpc_certificate_not_after_seconds - time() >= 0) < clamp_max((rpc_certificate_not_after_seconds - rpc_certificate_not_before_seconds) / 4, 14 * 86400)
+        labels:
+          severity: warning
+        annotations:
+          summary: "the TLS certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "Renew it, and replace its files. The node needs no restart."
+
+      - alert: CertificateInvalid
+        expr: rpc_certificate_not_after_seconds < time() or rpc_certificate_not_before_seconds > time()
+        labels:
+          severity: critical
+        annotations:
+          summary: "the TLS certificate of {{ $labels.instance }} has expired or is not valid yet"
+          description: "Callers refuse to connect. Run quorate diagnose on that node's machine."
+
+      - alert: CertificateReloadFailed
+        expr: rpc_certificate_reload_failed > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its new TLS files, and still serves the previous certificate"
+          description: "The node's log has the reason. Correct the files before you restart the node."
+
       - alert: RequestWaiting
         expr: approval_requests_waiting > 0 and approval_longest_wait_seconds > 60
         labels:

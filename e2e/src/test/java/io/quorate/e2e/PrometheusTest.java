@@ -191,6 +191,7 @@ class PrometheusTest {
         List<String> expressions = new ArrayList<>(dashboard());
         expressions.addAll(alerts());
         Set<String> missing = used(expressions);
+        missing.removeIf(name -> name.startsWith("rpc_certificate_")); // these nodes serve no TLS
         assertThat(missing).hasSizeGreaterThan(20);
         int[] calls = {0};
 
@@ -304,6 +305,42 @@ class PrometheusTest {
                               summary: "requests that wait for a vote of the member of asked: 2"
                               description: "Tell the approvers. They see the requests in that node's dashboard, or with quorate decision list --waiting."
                       - {alertname: RequestWaiting, eval_time: 3m}
+                """);
+
+        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+
+    /** The test's time begins at 0. The certificate "short" lives for a day, and the others for 90 days. */
+    @Test
+    void certificatesRaiseAlertsNearTheirEndWhileInvalidAndAfterABadRenewal() throws Exception {
+        String promtool = Programs.require("promtool", INSTALL).toString();
+        Path ruleTest = Files.writeString(directory.resolve("certificates.yml"), """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'rpc_certificate_not_before_seconds{instance="15-days-left"}', values: -6480000x10}
+                      - {series: 'rpc_certificate_not_after_seconds{instance="15-days-left"}', values: 1296000x10}
+                      - {series: 'rpc_certificate_not_before_seconds{instance="13-days-left"}', values: -6652800x10}
+                      - {series: 'rpc_certificate_not_after_seconds{instance="13-days-left"}', values: 1123200x10}
+                      - {series: 'rpc_certificate_not_before_seconds{instance="short"}', values: -43200x10}
+                      - {series: 'rpc_certificate_not_after_seconds{instance="short"}', values: 43200x10}
+                      - {series: 'rpc_certificate_not_before_seconds{instance="expired"}', values: -7776000x10}
+                      - {series: 'rpc_certificate_not_after_seconds{instance="expired"}', values: 0x10}
+                      - {series: 'rpc_certificate_not_before_seconds{instance="early"}', values: 86400x10}
+                      - {series: 'rpc_certificate_not_after_seconds{instance="early"}', values: 7862400x10}
+                      - {series: 'rpc_certificate_reload_failed{instance="bad"}', values: 1x10}
+                      - {series: 'rpc_certificate_reload_failed{instance="just-now"}', values: 0x8 1 1}
+                    promql_expr_test:
+                      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+                        eval_time: 10m
+                        exp_samples:
+                          - {labels: '{alertname="CertificateExpiring",instance="13-days-left"}', value: 1}
+                          - {labels: '{alertname="CertificateInvalid",instance="expired"}', value: 1}
+                          - {labels: '{alertname="CertificateInvalid",instance="early"}', value: 1}
+                          - {labels: '{alertname="CertificateReloadFailed",instance="bad"}', value: 1}
                 """);
 
         Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));

@@ -132,6 +132,12 @@ class TokenTest {
             succeed("token revoke bench" + url + trust);
             assertThat(fail(1, bench + trust + " --rpc-token-file " + token)).contains("HTTP_401", "--rpc-token-file");
 
+            Files.writeString(tls.key(), "");
+            cluster.await(
+                    "the metrics show the failed reload",
+                    () -> cluster.node("alice").node().scrape().contains("rpc_certificate_reload_failed 1.0"));
+            assertThat(run("diagnose" + url + trust).out()).contains("certificate the TLS files have changed");
+
             TestAuthority next = new TestAuthority(directory, "next");
             next.issue("RSA");
             cluster.await(

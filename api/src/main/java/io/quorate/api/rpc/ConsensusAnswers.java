@@ -270,6 +270,9 @@ public final class ConsensusAnswers {
             @Doc("database corruption, and disk stalls in the last 10 minutes")
             List<DiskProblem> disk,
 
+            @Doc("problems of the RPC port's TLS certificate: it is invalid, expires soon, or could not be reloaded")
+            List<CertificateProblem> certificate,
+
             @Doc(
                     "present if this validator's member was expelled, has an unexpected owner key, or revoked this node's operator key")
             Optional<MemberFault> memberProblem,
@@ -302,6 +305,10 @@ public final class ConsensusAnswers {
             List<String> modules) {}
 
     public record DiskProblem(
+            @Doc("description of the problem") String problem,
+            @Doc("suggested fix") String remedy) {}
+
+    public record CertificateProblem(
             @Doc("description of the problem") String problem,
             @Doc("suggested fix") String remedy) {}
 

@@ -110,6 +110,7 @@ record Diagnosis(Health health, Validators set) {
                         + " if so, propose a higher storage-budget-bytes"));
         health.isolated().forEach(one -> steps.add(IsolationText.remedy(one.member(), one.modules())));
         health.disk().forEach(problem -> steps.add(problem.remedy()));
+        health.certificate().forEach(problem -> steps.add(problem.remedy()));
         return steps.isEmpty() ? NOTHING : String.join("; ", steps);
     }
 
@@ -257,6 +258,7 @@ record Diagnosis(Health health, Validators set) {
                 .forEach(one -> lines.add("isolated    " + IsolationText.problem(one.member(), one.modules())));
         StatusText.haltLine(health).ifPresent(lines::add);
         health.disk().forEach(problem -> lines.add("disk        " + problem.problem()));
+        health.certificate().forEach(problem -> lines.add("certificate " + problem.problem()));
         lines.add("action      " + advice());
         return lines;
     }

@@ -44,6 +44,18 @@ class DiagnosisTest {
     }
 
     @Test
+    void aCertificateThatExpiresSoonIsNamedWithItsRemedy() {
+        health.putArray("certificate")
+                .addObject()
+                .put("problem", "the TLS certificate expires soon")
+                .put("remedy", "renew it");
+
+        assertThat(diagnosis().isHealthy()).isTrue();
+        assertThat(diagnosis().lines())
+                .endsWith("certificate the TLS certificate expires soon", "action      renew it");
+    }
+
+    @Test
     void aHealthyNetworkNeedsNoAction() {
         assertThat(diagnosis().finalizes()).isTrue();
         assertThat(diagnosis().lines())

@@ -2,110 +2,89 @@ package io.quorate.network.http;
 
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.bouncycastle.util.encoders.DecoderException;
-import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemReader;
+import javax.net.ssl.SSLException;
 
-/** A certificate chain with its private key, ready to serve TLS 1.3 and 1.2. */
-public record ServerCertificate(SslContext context, Instant expiry) {
-    /** The kinds of key that browsers accept, each with an algorithm that can check a pair. */
-    private static final Map<String, String> SIGNATURES = Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA");
+/**
+ * A certificate chain with its private key, ready to serve TLS 1.3 and 1.2.
+ *
+ * @param chain the server's certificate, followed by its issuer and so on
+ */
+public record ServerCertificate(SslContext context, List<X509Certificate> chain) {
+    /** Copies the list. */
+    public ServerCertificate {
+        chain = List.copyOf(chain);
+    }
 
     /**
-     * Parses PEM texts.
+     * Parses PEM texts, which may be the same text. The dates of the certificates are not checked.
      *
-     * @param chainPem the server's certificate first, then those of intermediate authorities
+     * @param chainPem the certificates of the server and of intermediate authorities, in any order
      * @throws IllegalArgumentException if they cannot be used; the message says why, and holds nothing of the key
      */
     public static ServerCertificate parse(String chainPem, String keyPem) {
-        try {
-            List<X509Certificate> chain = certificates(chainPem);
-            X509Certificate own = chain.get(0);
-            SslContext context = SslContextBuilder.forServer(keyOf(own.getPublicKey(), keyPem), chain)
-                    .protocols("TLSv1.3", "TLSv1.2")
-                    .build();
-            return new ServerCertificate(context, own.getNotAfter().toInstant());
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException("TLS cannot use them: " + e.getMessage(), e);
-        }
+        List<X509Certificate> certificates = Pem.certificates(chainPem);
+        ServerKey key = Pem.key(keyPem);
+        List<X509Certificate> chain = ordered(own(key, certificates), certificates);
+        return new ServerCertificate(context(key.key(), chain), chain);
     }
 
-    private static List<X509Certificate> certificates(String pem) throws CertificateException {
-        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+    /** The certificate of the chain that becomes valid last. */
+    public X509Certificate lastToBegin() {
+        return Collections.max(chain, Comparator.comparing(X509Certificate::getNotBefore));
+    }
+
+    /** The certificate of the chain that expires first. */
+    public X509Certificate firstToExpire() {
+        return Collections.min(chain, Comparator.comparing(X509Certificate::getNotAfter));
+    }
+
+    private static X509Certificate own(ServerKey key, List<X509Certificate> certificates) {
+        // If an authority has the same key as the server, the server's certificate is the one that issued no other.
+        return certificates.stream()
+                .filter(key::belongsTo)
+                .min(Comparator.comparing(candidate ->
+                        certificates.stream().anyMatch(other -> !other.equals(candidate) && issued(candidate, other))))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the key does not belong to the certificate: use the key for which it was issued"));
+    }
+
+    private static List<X509Certificate> ordered(X509Certificate own, List<X509Certificate> certificates) {
         List<X509Certificate> chain = new ArrayList<>();
-        for (byte[] encoded : blocks(pem, "CERTIFICATE")) {
-            chain.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(encoded)));
+        List<X509Certificate> rest = new ArrayList<>(certificates);
+        Optional<X509Certificate> next = Optional.of(own);
+        while (next.isPresent()) {
+            X509Certificate last = next.get();
+            chain.add(last);
+            rest.removeIf(last::equals);
+            next = rest.stream().filter(issuer -> issued(issuer, last)).findFirst();
         }
-        if (chain.isEmpty()) {
-            throw new IllegalArgumentException("the certificate file has no PEM block \"CERTIFICATE\"");
+        if (!rest.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the certificate of " + rest.get(0).getSubjectX500Principal()
+                            + " is not part of the chain of the key: remove it, or add the certificate of "
+                            + chain.get(chain.size() - 1).getIssuerX500Principal());
         }
         return chain;
     }
 
-    private static PrivateKey keyOf(PublicKey certified, String pem) throws GeneralSecurityException {
-        String algorithm = Optional.ofNullable(SIGNATURES.get(certified.getAlgorithm()))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "the certificate is for a key of type " + certified.getAlgorithm() + ": use RSA or EC"));
-        byte[] encoded = blocks(pem, "PRIVATE KEY").stream()
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the key file has no PEM block \"PRIVATE KEY\":"
-                        + " convert the key to unencrypted PKCS #8 with openssl pkey -in OLD -out NEW"));
-        String mismatch = "the key does not belong to the first certificate";
-        PrivateKey key;
+    private static boolean issued(X509Certificate issuer, X509Certificate certificate) {
+        return issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
+    }
+
+    private static SslContext context(PrivateKey key, List<X509Certificate> chain) {
         try {
-            key = KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(encoded));
-        } catch (InvalidKeySpecException e) {
-            throw new IllegalArgumentException(mismatch, e);
+            return SslContextBuilder.forServer(key, chain)
+                    .protocols("TLSv1.3", "TLSv1.2")
+                    .build();
+        } catch (SSLException e) {
+            throw new IllegalArgumentException("TLS cannot use them: " + e.getMessage(), e);
         }
-        if (!isPair(key, certified, algorithm)) {
-            throw new IllegalArgumentException(mismatch);
-        }
-        return key;
-    }
-
-    /** A renewal replaces two files, one after the other. In between, every handshake would fail. */
-    private static boolean isPair(PrivateKey key, PublicKey certified, String algorithm)
-            throws GeneralSecurityException {
-        byte[] message = "quorate key check".getBytes(StandardCharsets.US_ASCII);
-        Signature signer = Signature.getInstance(algorithm);
-        signer.initSign(key);
-        signer.update(message);
-        Signature verifier = Signature.getInstance(algorithm);
-        verifier.initVerify(certified);
-        verifier.update(message);
-        return verifier.verify(signer.sign());
-    }
-
-    private static List<byte[]> blocks(String pem, String type) {
-        List<byte[]> found = new ArrayList<>();
-        try (PemReader reader = new PemReader(new StringReader(pem))) {
-            for (PemObject block = reader.readPemObject(); block != null; block = reader.readPemObject()) {
-                if (block.getType().equals(type)) {
-                    found.add(block.getContent());
-                }
-            }
-        } catch (IOException | DecoderException e) {
-            throw new IllegalArgumentException("a PEM block is incomplete or damaged", e);
-        }
-        return found;
     }
 }

@@ -45,7 +45,14 @@ public final class TestAuthority {
         this.directory = directory;
         this.name = name;
         Extension authority = Extension.create(Extension.basicConstraints, true, new BasicConstraints(true));
-        Files.writeString(file(), certificate(name, keys.getPublic(), authority));
+        Files.writeString(
+                file(),
+                certificate(
+                        name,
+                        keys.getPublic(),
+                        authority,
+                        Instant.now().minus(VALIDITY),
+                        Instant.now().plus(VALIDITY)));
     }
 
     /** The authority's own certificate. */
@@ -59,6 +66,12 @@ public final class TestAuthority {
      * @param algorithm of the server's key
      */
     public TlsPaths issue(String algorithm) throws GeneralSecurityException, IOException {
+        return issue(algorithm, Instant.now().minus(VALIDITY), Instant.now().plus(VALIDITY));
+    }
+
+    /** Like {@link #issue(String)}, for another period. */
+    public TlsPaths issue(String algorithm, Instant notBefore, Instant notAfter)
+            throws GeneralSecurityException, IOException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
         generator.initialize(algorithm.equals("RSA") ? 2_048 : 256);
         KeyPair server = generator.generateKeyPair();
@@ -69,7 +82,11 @@ public final class TestAuthority {
         Files.writeString(
                 files.certificate(),
                 certificate(
-                        "node", server.getPublic(), Extension.create(Extension.subjectAlternativeName, false, names)));
+                        "node",
+                        server.getPublic(),
+                        Extension.create(Extension.subjectAlternativeName, false, names),
+                        notBefore,
+                        notAfter));
         Files.deleteIfExists(files.key());
         PrivateFile.write(
                 files.key(),
@@ -77,15 +94,15 @@ public final class TestAuthority {
         return files;
     }
 
-    private String certificate(String subject, PublicKey key, Extension extension)
+    private String certificate(String subject, PublicKey key, Extension extension, Instant notBefore, Instant notAfter)
             throws GeneralSecurityException, IOException {
         V3TBSCertificateGenerator generator = new V3TBSCertificateGenerator();
         generator.setSerialNumber(new ASN1Integer(++serial));
         generator.setSignature(ALGORITHM);
         generator.setIssuer(new X500Name("CN=" + name));
         generator.setSubject(new X500Name("CN=" + subject));
-        generator.setStartDate(new Time(Date.from(Instant.now().minus(VALIDITY))));
-        generator.setEndDate(new Time(Date.from(Instant.now().plus(VALIDITY))));
+        generator.setStartDate(new Time(Date.from(notBefore)));
+        generator.setEndDate(new Time(Date.from(notAfter)));
         generator.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(key.getEncoded()));
         generator.setExtensions(new Extensions(extension));
         TBSCertificate body = generator.generateTBSCertificate();

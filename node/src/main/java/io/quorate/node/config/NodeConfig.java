@@ -345,8 +345,8 @@ public record NodeConfig(
     private static Optional<TlsPaths> tls(Settings settings, List<String> problems) {
         Optional<Path> certificate = settings.find(Setting.RPC_TLS_CERT);
         Optional<Path> key = settings.find(Setting.RPC_TLS_KEY);
-        if (certificate.isPresent() != key.isPresent()) {
-            problems.add("--rpc-tls-cert and --rpc-tls-key belong together: give both");
+        if (certificate.isEmpty() && key.isPresent()) {
+            problems.add(settings.origin(Setting.RPC_TLS_KEY) + ": a key needs its certificate: give --rpc-tls-cert");
         } else if (certificate.isEmpty()
                 && settings.get(Setting.RPC_EXTERNAL)
                 && !settings.get(Setting.RPC_BEHIND_PROXY)) {
@@ -354,7 +354,7 @@ public record NodeConfig(
                     + ": RPC beyond loopback needs TLS: give --rpc-tls-cert and --rpc-tls-key, or --rpc-behind-proxy if a"
                     + " proxy provides it");
         }
-        return certificate.flatMap(chain -> key.map(secret -> new TlsPaths(chain, secret)));
+        return certificate.map(chain -> new TlsPaths(chain, key.orElse(chain)));
     }
 
     private static void checkPorts(Settings settings, List<String> problems) {

@@ -137,8 +137,11 @@ public record Setting<T>(
             "FILE",
             SettingTypes.PATH,
             "Serve RPC over TLS with this PEM certificate chain. Reloaded when it changes.");
-    static final Setting<Path> RPC_TLS_KEY =
-            of("rpc-tls-key", "FILE", SettingTypes.PATH, "The certificate's private key, in PEM (PKCS #8).");
+    static final Setting<Path> RPC_TLS_KEY = of(
+            "rpc-tls-key",
+            "FILE",
+            SettingTypes.PATH,
+            "The certificate's private key in PEM, unless it is in the certificate's file.");
     static final Setting<Boolean> RPC_BEHIND_PROXY =
             flag("rpc-behind-proxy", "Declare that a proxy or tunnel in front of the RPC port provides TLS.");
     static final Setting<Boolean> RPC_PUBLIC =

@@ -4,8 +4,9 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
 import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
-import io.quorate.node.rpc.server.TlsFiles;
+import io.quorate.node.runtime.Node;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -58,7 +59,7 @@ final class RpcAccess implements AutoCloseable {
                 // Behind a proxy, remote callers also arrive from the loopback address, and the proxy may add no
                 // header that shows it. Loopback callers are then not trusted.
                 config.genesis().development() && !rpc.behindProxy(),
-                tls.map(files -> files));
+                tls);
     }
 
     private boolean isLocalDevelopment() {
@@ -85,8 +86,12 @@ final class RpcAccess implements AutoCloseable {
         }
     }
 
-    void watchCertificate() {
-        tls.ifPresent(TlsFiles::watch);
+    /** Follows the certificate's files, and shows its state in the node's metrics. */
+    void watchCertificate(Node node) {
+        tls.ifPresent(files -> {
+            node.reportCertificate(files::status);
+            files.watch();
+        });
     }
 
     @Override

@@ -85,7 +85,7 @@ public final class Servers implements AutoCloseable {
             if (settings.bind().getPort() == 0) {
                 access.publishOperatorToken(rpc.address().getPort());
             }
-            access.watchCertificate();
+            access.watchCertificate(node);
             LOG.info("serving RPC on {}", url(config.rpc().tls().isPresent() ? "https" : "http", rpc.address()));
             MetricsServer metrics = metrics(config.metrics(), node);
             opened.push(metrics);

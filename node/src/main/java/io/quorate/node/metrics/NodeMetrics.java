@@ -21,6 +21,7 @@ import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.network.limits.Resource;
 import io.quorate.network.limits.ResourceScope.Level;
+import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.WaitingRequests;
@@ -221,6 +222,22 @@ public final class NodeMetrics implements AutoCloseable {
                         .currentStall()
                         .map(stall -> stall.duration().toSeconds())
                         .orElse(0L));
+    }
+
+    /** Registers the gauges of the RPC port's certificate. Call once, and only if the port serves TLS. */
+    public void showCertificate(Supplier<CertificateStatus> certificate) {
+        gauge(
+                "rpc.certificate.not.before.seconds",
+                "Unix time from which all certificates of the served TLS chain are valid; absent without TLS",
+                () -> (double) certificate.get().notBefore().time().getEpochSecond());
+        gauge(
+                "rpc.certificate.not.after.seconds",
+                "Unix time at which the first certificate of the served TLS chain expires; absent without TLS",
+                () -> (double) certificate.get().notAfter().time().getEpochSecond());
+        gauge(
+                "rpc.certificate.reload.failed",
+                "1 while the TLS files cannot be used and the previous certificate is served, else 0; absent without TLS",
+                () -> certificate.get().reloadFailed() ? 1 : 0);
     }
 
     private void registerOwnGauges() {

@@ -1,13 +1,12 @@
 package io.quorate.node.rpc;
 
-import io.netty.handler.ssl.SslContext;
 import io.quorate.network.http.HttpLimits;
+import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Configuration of the RPC server.
@@ -134,7 +133,7 @@ public record RpcConfig(
             Tokens tokens,
             boolean isPublic,
             boolean trustsLocal,
-            Optional<Supplier<SslContext>> tls) {
+            Optional<TlsFiles> tls) {
         /** Copies the sets. */
         public Access {
             hosts = Set.copyOf(hosts);
@@ -162,7 +161,7 @@ public record RpcConfig(
         }
 
         /** A copy that serves TLS. */
-        public Access withTls(Supplier<SslContext> certificate) {
+        public Access withTls(TlsFiles certificate) {
             return new Access(hosts, origins, tokens, isPublic, trustsLocal, Optional.of(certificate));
         }
     }

@@ -11,6 +11,7 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
@@ -114,6 +115,11 @@ public final class Node implements NodeService, AutoCloseable {
                 log.report(waiting);
             }
         });
+    }
+
+    /** Shows the state of the RPC port's certificate in the metrics. Call it at most once. */
+    public void reportCertificate(Supplier<CertificateStatus> source) {
+        parts.monitoring.instruments.metrics().showCertificate(source);
     }
 
     /** The node's peer id. */

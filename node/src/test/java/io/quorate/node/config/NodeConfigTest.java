@@ -247,7 +247,9 @@ class NodeConfigTest {
             assertThatThrownBy(() -> config(Map.of("rpc-external", "true", "rpc-public", isPublic)))
                     .hasMessageContainingAll("--rpc-external", "--rpc-tls-cert", "--rpc-behind-proxy");
         }
-        assertThatThrownBy(() -> config(Map.of("rpc-tls-cert", "/cert.pem"))).hasMessageContaining("give both");
+        assertThatThrownBy(() -> config(Map.of("rpc-tls-key", "/key.pem"))).hasMessageContaining("give --rpc-tls-cert");
+        assertThat(config(Map.of("rpc-tls-cert", "/both.pem")).rpc().tls())
+                .contains(new TlsPaths(Path.of("/both.pem"), Path.of("/both.pem")));
         NodeConfig.Rpc served = config(
                         Map.of("rpc-external", "true", "rpc-tls-cert", "/cert.pem", "rpc-tls-key", "/key.pem"))
                 .rpc();

@@ -2,11 +2,13 @@ package io.quorate.node.metrics;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
+import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.rpc.RpcHarness;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +53,8 @@ public final class MetricsFixture {
             metrics.silence(Map.of("alice", Duration.ZERO));
             metrics.validatorClocks(Map.of("alice", Duration.ZERO));
             metrics.upgrade(Optional.of(Json.parse(RpcHarness.parse(UPGRADE), Upgrade.class)));
+            CertificateStatus.Limit limit = new CertificateStatus.Limit(Instant.EPOCH, "the TLS certificate");
+            metrics.showCertificate(() -> new CertificateStatus(limit, limit, false));
             return metrics.scrape();
         }
     }

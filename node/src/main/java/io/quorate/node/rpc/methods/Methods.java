@@ -60,7 +60,7 @@ public final class Methods {
                 new GovernanceMethods(node, reads),
                 new RotationMethods(node, account, calls),
                 new RecentMethods(node, clocks.wall()),
-                new QuorumMethods(node, names, clocks.wall()),
+                new QuorumMethods(node, names, clocks.wall(), config.access().tls()),
                 new EvidenceMethods(node, names),
                 new PeerMethods(node, workers),
                 new StorageMethods(node, workers));

@@ -3,6 +3,7 @@ package io.quorate.node.rpc.methods;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
+import io.quorate.api.rpc.ConsensusAnswers.CertificateProblem;
 import io.quorate.api.rpc.ConsensusAnswers.DiskProblem;
 import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
@@ -26,6 +27,7 @@ import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.WaitingText;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StateSnapshot;
@@ -47,11 +49,13 @@ final class QuorumMethods {
     private final NodeService node;
     private final SetMembers names;
     private final InstantSource clock;
+    private final Optional<TlsFiles> tls;
 
-    QuorumMethods(NodeService node, SetMembers names, InstantSource clock) {
+    QuorumMethods(NodeService node, SetMembers names, InstantSource clock, Optional<TlsFiles> tls) {
         this.node = node;
         this.names = names;
         this.clock = clock;
+        this.tls = tls;
     }
 
     @RpcFunction(value = "consensus.quorum", scope = Scope.READ)
@@ -157,9 +161,18 @@ final class QuorumMethods {
                 health.disk().problems().stream()
                         .map(problem -> new DiskProblem(problem.text(), problem.remedy()))
                         .toList(),
+                certificateProblems(),
                 health.memberProblem().map(found -> new MemberFault(found.problem(), found.remedy())),
                 snapshot.syncTarget(),
                 snapshot.haltHeight());
+    }
+
+    private List<CertificateProblem> certificateProblems() {
+        return tls.map(TlsFiles::status).stream()
+                .flatMap(status -> Stream.of(status.validityProblem(clock.instant()), status.reloadProblem()))
+                .flatMap(Optional::stream)
+                .map(problem -> new CertificateProblem(problem.text(), problem.remedy()))
+                .toList();
     }
 
     private static List<PeerId> nodesOf(PublicKey validator, List<PeerSummary> peers) {

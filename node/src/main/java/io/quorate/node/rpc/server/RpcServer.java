@@ -29,6 +29,7 @@ import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.builtin.BuiltInRpc;
 import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.feed.Feed;
@@ -279,7 +280,7 @@ public final class RpcServer implements AutoCloseable {
 
         @Override
         public Optional<SslContext> tls() {
-            return config.access().tls().map(Supplier::get);
+            return config.access().tls().map(TlsFiles::context);
         }
 
         @Override

@@ -344,7 +344,10 @@ final class Connector implements AutoCloseable {
             Channel channel, SslContext context, FrameDecoder decoder, Handshake handshake, ResourceScope scope) {
         NetworkConfig.Times times = environment.config().times();
         channels.add(channel);
-        SslHandler ssl = context.newHandler(channel.alloc());
+        channel.pipeline()
+                .addLast(new ReadThrottle(limits.rate(Resource.PEER_READ_TIME), scope))
+                .addLast(new ReceiveBufferLimit());
+        SslHandler ssl = Tls.addTo(channel.pipeline(), context);
         ssl.setHandshakeTimeoutMillis(0); // the handshake's timeout includes TLS
         ssl.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_MS);
         // Once the peer has ended TLS, Netty keeps whatever else it sends. This close does not wait for TLS.
@@ -355,9 +358,6 @@ final class Connector implements AutoCloseable {
             }
         });
         channel.pipeline()
-                .addLast(new ReadThrottle(limits.rate(Resource.PEER_READ_TIME), scope))
-                .addLast(new ReceiveBufferLimit())
-                .addLast(ssl)
                 .addLast(new IdleStateHandler(
                         times.idle().toMillis(), times.keepAlive().toMillis(), 0, TimeUnit.MILLISECONDS))
                 .addLast(decoder)

@@ -62,6 +62,21 @@ class HostilePeerTest {
         }
     }
 
+    @Test
+    void aLongTlsHandshakeIsRefusedBeforeItsEnd() throws IOException {
+        try (TestPeer alice = TestPeer.start(1);
+                Socket socket = connect(alice)) {
+            // The first half of a handshake record of 16,000 bytes.
+            socket.getOutputStream()
+                    .write(ByteBuffer.allocate(8_000)
+                            .put(new byte[] {22, 3, 3})
+                            .putShort((short) 16_000)
+                            .array());
+            alice.await(Event.Refused.class, event -> event.reason().contains("longer than 4096 bytes"));
+            alice.awaitThat(() -> alice.network().handshakes() == 0);
+        }
+    }
+
     /** Health checks of load balancers and port scanners do this. */
     @Test
     void aConnectionClosedWithoutDataIsReportedAsMute() throws IOException {

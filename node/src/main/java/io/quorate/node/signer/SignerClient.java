@@ -123,7 +123,8 @@ public final class SignerClient implements AutoCloseable {
                     protected void initChannel(SocketChannel channel) {
                         SignerSession fresh = new SignerSession(channel, SignerClient.this);
                         session = Optional.of(fresh);
-                        channel.pipeline().addLast(tls.client().newHandler(channel.alloc()), fresh);
+                        Tls.addTo(channel.pipeline(), tls.client());
+                        channel.pipeline().addLast(fresh);
                     }
                 });
         try {

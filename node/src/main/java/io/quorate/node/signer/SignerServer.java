@@ -166,11 +166,8 @@ public final class SignerServer implements AutoCloseable {
                         }
                         NodeConnection connection = new NodeConnection(channel);
                         waiting.addLast(connection);
-                        channel.pipeline()
-                                .addLast(
-                                        tls.server().newHandler(channel.alloc()),
-                                        new ReadTimeoutHandler(IDLE_SECONDS),
-                                        connection);
+                        Tls.addTo(channel.pipeline(), tls.server());
+                        channel.pipeline().addLast(new ReadTimeoutHandler(IDLE_SECONDS), connection);
                     }
                 })
                 .bind(address)

@@ -1,11 +1,13 @@
 package io.quorate.network.p2p.identity;
 
+import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.OpenSslCredentialBuilder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.quorate.protocol.types.PeerId;
 import java.net.Socket;
@@ -26,11 +28,24 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public record Tls(SslContext client, SslContext server) {
     public static final String VERSION = "TLSv1.3";
 
-    /** For BoringSSL. The JDK has only a limit for the whole process, which {@code scripts/quorate} sets. */
+    /**
+     * BoringSSL accepts compressed certificates, whose full length {@link HandshakeLimit} does not see. It raises this
+     * limit to its minimum of 16 KiB.
+     */
     private static final int MAX_CHAIN_BYTES = 4 * NodeCertificate.MAX_BYTES;
+
+    /** No session is ever resumed, but Java's TLS would keep each ticket that a server sends. Zero means no limit. */
+    private static final int CACHED_SESSIONS = 1;
 
     public static Tls of(NodeCertificate own) {
         return of(own, provider());
+    }
+
+    /** Appends TLS to a pipeline, with the limit on the length of its handshake, and returns its handler. */
+    public static SslHandler addTo(ChannelPipeline pipeline, SslContext side) {
+        SslHandler handler = side.newHandler(pipeline.channel().alloc());
+        pipeline.addLast(new HandshakeLimit(handler), handler);
+        return handler;
     }
 
     static Tls of(NodeCertificate own, SslProvider provider) {
@@ -38,6 +53,7 @@ public record Tls(SslContext client, SslContext server) {
             SslContext client = clientWith(own, provider)
                     .sslProvider(provider)
                     .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
+                    .sessionCacheSize(CACHED_SESSIONS)
                     .protocols(VERSION)
                     .trustManager(new NodeTrustManager())
                     .endpointIdentificationAlgorithm(null) // the peer's key identifies it, not its host name

@@ -16,7 +16,7 @@ public final class AccessException extends IOException {
         CERTIFICATE,
         /** One side speaks TLS and the other does not, or they have no version in common. */
         TLS,
-        /** The token is missing, invalid or revoked (HTTP 401). */
+        /** The token is missing, invalid, expired or revoked (HTTP 401). */
         AUTHENTICATION,
         /** The node does not allow the URL's host name (HTTP 403). */
         FORBIDDEN,

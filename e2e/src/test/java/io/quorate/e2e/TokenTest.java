@@ -76,7 +76,7 @@ class TokenTest {
             assertThat(fail(1, "token create ci --scope read --out " + unused + operator))
                     .contains("exists");
             assertThat(unused).doesNotExist();
-            assertThat(succeed("token list" + operator)).containsPattern("ci +\\S+ +operator +vote:alice/ci");
+            assertThat(succeed("token list" + operator)).containsPattern("ci +\\S+ +never +operator +vote:alice/ci");
             String secret = Files.readString(token).strip();
 
             String anybody = " --rpc " + nginx.url() + " --rpc-ca-file " + authority.file();
@@ -120,8 +120,11 @@ class TokenTest {
                 .setting("rpc-tls-cert", tls.certificate().toString())
                 .setting("rpc-tls-key", tls.key().toString())
                 .start()) {
-            succeed("token create bench --scope submit --out " + token + " --rpc "
-                    + cluster.node("alice").rpcUrl());
+            String operator = " --rpc " + cluster.node("alice").rpcUrl();
+            assertThat(succeed("token create bench --scope submit --expires 2999-01-01T00:00:00Z --out " + token
+                            + operator))
+                    .contains("valid until 2999-01-01T00:00:00Z");
+            assertThat(succeed("token list" + operator)).containsPattern("bench +\\S+ +2999-01-01T00:00:00Z +operator");
             String url = " --rpc https://localhost:" + port;
             String trust = " --rpc-ca-file " + authority.file();
             String bench = "bench --duration 1s --warmup 0s" + url;

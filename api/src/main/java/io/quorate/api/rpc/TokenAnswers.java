@@ -1,7 +1,9 @@
 package io.quorate.api.rpc;
 
 import io.quorate.api.json.Doc;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** The results of the methods {@code token.*}. None holds a secret or its hash. */
 public final class TokenAnswers {
@@ -17,10 +19,23 @@ public final class TokenAnswers {
             @Doc("when it was created, in milliseconds since 1970")
             long createdMillis,
 
-            @Doc("the name of the token that created it") String createdBy) {
+            @Doc("the name of the token that created it") String createdBy,
+
+            @Doc("when it expires, in milliseconds since 1970; absent if it never does")
+            Optional<Long> expiresMillis) {
         /** Copies the list. */
         public Token {
             scopes = List.copyOf(scopes);
+        }
+
+        /** When it expires; empty if it never does. */
+        public Optional<Instant> expiry() {
+            return expiresMillis.map(Instant::ofEpochMilli);
+        }
+
+        /** Whether it has expired by this time. */
+        public boolean isExpiredAt(Instant now) {
+            return expiry().filter(expiry -> !now.isBefore(expiry)).isPresent();
         }
     }
 

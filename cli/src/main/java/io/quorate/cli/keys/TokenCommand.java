@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
+import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
@@ -13,6 +14,7 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
 import io.quorate.node.rpc.access.Tokens;
+import io.quorate.protocol.types.BlockTime;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -62,7 +64,7 @@ public final class TokenCommand implements Callable<Integer> {
                 "",
                 "Examples:",
                 "  quorate token create monitor --scope read --out monitor.token",
-                "  quorate token create ci --scope submit,vote:org-a/ci --out ci.token"
+                "  quorate token create ci --scope submit,vote:org-a/ci --expires 90d --out ci.token"
             })
     int create(
             @Parameters(paramLabel = "NAME", description = "The token's name, such as ci.") String name,
@@ -74,6 +76,13 @@ public final class TokenCommand implements Callable<Integer> {
                             description = "read; submit (transactions that the caller signs); vote:INSTANCE (with this"
                                     + " node's key for that instance); or admin (everything). Each includes read.")
                     List<String> scopes,
+            @Option(
+                            names = "--expires",
+                            paramLabel = "WHEN",
+                            description =
+                                    "When the token expires: a duration such as 12h or 90d, or a timestamp such as"
+                                            + " 2030-01-01T12:00:00Z. Default: never.")
+                    Optional<String> expires,
             @Option(names = "--out", paramLabel = "FILE", description = "Write a new secret to this new file.")
                     Optional<Path> out,
             @Option(
@@ -88,12 +97,14 @@ public final class TokenCommand implements Callable<Integer> {
             throw OperatorException.usage(
                     "give either --out FILE for a new secret, or --from FILE for an existing one");
         }
+        Optional<BlockTime> expiry = expires.map(when -> When.parse("--expires", when, wholeSecondsNow()));
         RpcClient client = node.client();
         String secret = from.map(TokenFile::read).orElseGet(TokenFile::random);
         // Written first, so that no token exists whose secret is lost.
         out.ifPresent(file -> TokenFile.create(file, secret));
         ObjectNode parameters = Json.object().put("name", name).put("sha256", Tokens.hash(secret));
         scopes.forEach(parameters.putArray("scopes")::add);
+        expiry.ifPresent(time -> parameters.put("expiresMillis", time.millis()));
         Token token;
         try {
             token = client.call("token.create", parameters, Token.class);
@@ -103,10 +114,15 @@ public final class TokenCommand implements Callable<Integer> {
             throw e;
         }
         if (!node.printed(token, terminal)) {
-            terminal.show("created token " + token.name() + " (" + String.join(", ", token.scopes())
-                    + "); its secret is in " + out.or(() -> from).orElseThrow());
+            terminal.show("created token " + token.name() + " (" + String.join(", ", token.scopes()) + ")"
+                    + token.expiry().map(time -> ", valid until " + time).orElse("") + "; its secret is in "
+                    + out.or(() -> from).orElseThrow());
         }
         return 0;
+    }
+
+    private static BlockTime wholeSecondsNow() {
+        return new BlockTime(Instant.now().truncatedTo(ChronoUnit.SECONDS).toEpochMilli());
     }
 
     private static boolean hadNoEffect(OperatorException failure) {
@@ -128,16 +144,24 @@ public final class TokenCommand implements Callable<Integer> {
         terminal.show(
                 all.tokens().isEmpty()
                         ? "no tokens: see quorate token create --help"
-                        : line("name", "created", "by", "scopes"));
+                        : line("name", "created", "expires", "by", "scopes"));
         for (Token token : all.tokens()) {
             Instant created = Instant.ofEpochMilli(token.createdMillis()).truncatedTo(ChronoUnit.SECONDS);
-            terminal.show(line(token.name(), created, token.createdBy(), String.join(",", token.scopes())));
+            terminal.show(
+                    line(token.name(), created, expiryOf(token), token.createdBy(), String.join(",", token.scopes())));
         }
         return 0;
     }
 
+    private static String expiryOf(Token token) {
+        String time = token.expiry()
+                .map(expiry -> expiry.truncatedTo(ChronoUnit.SECONDS).toString())
+                .orElse("never");
+        return token.isExpiredAt(Instant.now()) ? time + " (expired)" : time;
+    }
+
     private static String line(Object... parts) {
-        return String.format(Locale.ROOT, "%-20s %-20s  %-12s %s", parts);
+        return String.format(Locale.ROOT, "%-20s %-20s  %-30s  %-12s %s", parts);
     }
 
     @Command(

@@ -78,6 +78,8 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     private final AtomicBoolean closing = new AtomicBoolean();
 
+    private volatile Supplier<Optional<String>> denial = Optional::empty;
+
     private Optional<Lease> slot = Optional.empty();
     private SocketService.@Nullable Listener listener;
     private @Nullable ScheduledFuture<?> pings;
@@ -156,6 +158,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     /** Starts serving. Called on the event loop once the handshake is sent and the handlers are in the pipeline. */
     void begin(SocketService service) {
         if (channel.isActive()) {
+            denial = service::denial;
             listener = service.opened(this);
         }
     }
@@ -190,7 +193,15 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         }
     }
 
+    /** Closes the connection if its service no longer serves this client, and tells whether it did. */
+    private boolean closeIfDenied() {
+        Optional<String> reason = denial.get();
+        reason.ifPresent(text -> close(WebSocketCloseStatus.POLICY_VIOLATION.code(), text));
+        return reason.isPresent();
+    }
+
     private void checkProgress() {
+        closeIfDenied();
         controlFrames = 0;
         ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
         long progress = outbound == null ? 0 : outbound.currentProgress();
@@ -313,7 +324,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     private void receive(byte[] message) {
         received.step();
-        if (listener == null) {
+        if (listener == null || closeIfDenied()) {
             incoming.release(message.length);
             return;
         }
@@ -334,7 +345,8 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     @Override
     public boolean send(byte[] text) {
-        return write(text.length, () -> new TextWebSocketFrame(Unpooled.wrappedBuffer(text)), this::drained);
+        return !closeIfDenied()
+                && write(text.length, () -> new TextWebSocketFrame(Unpooled.wrappedBuffer(text)), this::drained);
     }
 
     private boolean write(int length, Supplier<WebSocketFrame> frame, Runnable then) {

@@ -2,10 +2,18 @@ package io.quorate.network.http;
 
 import java.util.Optional;
 
-/** Serves the WebSockets of one path. All methods are called on I/O threads and must not block. */
+/** Serves the WebSockets of one path. No method may block. */
 public interface SocketService {
     /** The WebSocket subprotocol that is offered to clients; empty for none. */
     default Optional<String> protocol() {
+        return Optional.empty();
+    }
+
+    /**
+     * Why the client may no longer use its connection, which is then closed with status 1008; empty while it may. It is
+     * asked on any thread: before each message in either direction, and regularly while there is none.
+     */
+    default Optional<String> denial() {
         return Optional.empty();
     }
 

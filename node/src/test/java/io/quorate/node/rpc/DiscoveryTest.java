@@ -148,6 +148,8 @@ class DiscoveryTest {
         JsonNode schema = parameter.get("schema");
         if (schema.path("type").textValue().equals("integer")) {
             arguments.put(name, schema.path("minimum").longValue());
+        } else if (schema.at("/items/type").asText().equals("string")) {
+            arguments.putArray(name).add("00");
         } else if (schema.has("enum")) {
             arguments.set(name, schema.get("enum").get(0));
         } else {

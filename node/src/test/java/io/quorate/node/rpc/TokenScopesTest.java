@@ -13,6 +13,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,10 +35,16 @@ class TokenScopesTest {
 
     private RpcHarness rpc;
 
+    /** How far the node's clock is ahead of this machine's. */
+    private volatile Duration ahead = Duration.ZERO;
+
     @BeforeEach
     void start() {
         Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(secret(OPERATOR));
-        rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(RpcConfig.Access.requiring(tokens)))
+        rpc = new RpcHarness(
+                        directory,
+                        RpcHarness.defaults().withAccess(RpcConfig.Access.requiring(tokens)),
+                        new FakeNode().withClock(() -> Instant.now().plus(ahead)))
                 .withLedger();
     }
 
@@ -154,6 +163,76 @@ class TokenScopesTest {
             assertThatThrownBy(() -> socket("leaked")).hasMessageContaining("Handshake");
             assertThat(other.call("chain.head", "[]").has("result")).isTrue();
         }
+    }
+
+    private JsonNode createUntil(String creator, String name, Instant expiry) {
+        return call(
+                creator,
+                "token.create",
+                "['" + name + "','" + Tokens.hash(secret(name)) + "',['admin']," + expiry.toEpochMilli() + "]");
+    }
+
+    private static Instant inAnHour() {
+        return Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofHours(1));
+    }
+
+    @Test
+    void anExpiredTokenIsRefusedAsSuchEvenAfterARestartAndStaysListed() {
+        Instant expiry = inAnHour();
+        createUntil(OPERATOR, "brief", expiry);
+        assertThat(call("brief", "chain.head", "[]").has("result")).isTrue();
+
+        stop();
+        start();
+        ahead = Duration.ofHours(1);
+
+        HttpResponse<String> refusal = post("brief", "chain.head", "[]");
+        assertThat(refusal.statusCode()).isEqualTo(401);
+        assertThat(refusal.body()).contains("the token expired at " + expiry);
+        assertThatThrownBy(() -> socket("brief")).hasMessageContaining("Handshake");
+        assertThat(call(OPERATOR, "token.list", "[]")
+                        .at("/result/tokens/0/expiresMillis")
+                        .longValue())
+                .isEqualTo(expiry.toEpochMilli());
+    }
+
+    @Test
+    void expiryEndsTheWebSocketsOfThatTokenWhetherTheyAreIdleOrCalling() {
+        Instant expiry = inAnHour();
+        createUntil(OPERATOR, "brief", expiry);
+        create("other", "['read']");
+        try (TestSocket subscribed = socket("brief");
+                TestSocket calling = socket("brief");
+                TestSocket other = socket("other")) {
+            assertThat(subscribed.call("subscribe", "['decisions']").has("result"))
+                    .isTrue();
+
+            ahead = Duration.ofHours(1);
+            calling.send("{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"token.revoke\",\"params\":[\"other\"]}");
+
+            for (TestSocket ended : List.of(calling, subscribed)) {
+                assertThat(ended.awaitClose()).isEqualTo(1008);
+                assertThat(ended.closeReason()).contains("the token expired at " + expiry);
+            }
+            assertThat(other.call("chain.head", "[]").has("result")).isTrue();
+        }
+    }
+
+    @Test
+    void anExpiryLiesInTheFutureAndNotAfterThatOfTheCreator() {
+        Instant expiry = inAnHour();
+        createUntil(OPERATOR, "brief", expiry);
+
+        assertThat(createUntil(OPERATOR, "past", Instant.EPOCH)
+                        .at("/error/message")
+                        .asText())
+                .contains("must be in the future");
+        for (JsonNode refused : List.of(
+                createUntil("brief", "longer", expiry.plusMillis(1)),
+                call("brief", "token.create", "['endless','" + Tokens.hash(secret("endless")) + "',['read']]"))) {
+            assertThat(refused.at("/error/message").asText()).contains("cannot outlive", expiry.toString());
+        }
+        assertThat(createUntil("brief", "equal", expiry).has("result")).isTrue();
     }
 
     private TestSocket socket(String token) {

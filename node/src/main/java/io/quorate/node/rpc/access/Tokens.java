@@ -5,6 +5,7 @@ import io.quorate.crypto.hash.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import java.util.regex.Pattern;
  *
  * <p>A secret has 256 random bits, so a plain hash protects it. It is looked up by that hash, so the time of the
  * look-up says nothing about it.
+ *
+ * <p>An expired token is kept until it is revoked, so that its holder learns why it is refused.
  */
 public final class Tokens {
     /** The name of the token that a node creates at each start, for commands on its machine. */
@@ -35,7 +38,6 @@ public final class Tokens {
     public static final class Entry {
         private final Token token;
         private final Rights rights;
-        private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
         private volatile boolean revoked;
 
         private Entry(Token token) {
@@ -47,21 +49,18 @@ public final class Tokens {
             return rights;
         }
 
-        /** Runs an action, perhaps twice, when the token is revoked; at once if it is revoked already. */
-        public void watch(Runnable action) {
-            watchers.add(action);
+        /** Why the token is no longer valid, in words for its holder; empty if it is valid. */
+        public Optional<String> whyInvalid(Instant now) {
             if (revoked) {
-                action.run();
+                return Optional.of("the token was revoked");
             }
-        }
-
-        public void unwatch(Runnable action) {
-            watchers.remove(action);
+            return token.isExpiredAt(now)
+                    ? Optional.of("the token expired at " + token.expiry().orElseThrow())
+                    : Optional.empty();
         }
 
         private void revoke() {
             revoked = true;
-            watchers.forEach(Runnable::run);
         }
     }
 
@@ -91,7 +90,9 @@ public final class Tokens {
 
     /** Adds the operator's token, which is not stored, and returns this. */
     public Tokens withOperator(String secret) {
-        byHash.put(hash(secret), new Entry(new Token(OPERATOR, List.of(Scope.ADMIN.label()), 0, OPERATOR)));
+        byHash.put(
+                hash(secret),
+                new Entry(new Token(OPERATOR, List.of(Scope.ADMIN.label()), 0, OPERATOR, Optional.empty())));
         return this;
     }
 
@@ -100,8 +101,14 @@ public final class Tokens {
         return Sha256.hash(secret.getBytes(StandardCharsets.UTF_8)).toHex();
     }
 
-    public Optional<Entry> authenticate(String secret) {
+    /** The token with this secret, which may have expired. */
+    public Optional<Entry> find(String secret) {
         return Optional.ofNullable(byHash.get(hash(secret)));
+    }
+
+    /** The token of this name, which may have expired. */
+    public Optional<Token> named(String name) {
+        return hashOf(name).map(byHash::get).map(entry -> entry.token);
     }
 
     /** All tokens but the operator's, by name. */

@@ -15,6 +15,7 @@ import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -40,8 +41,10 @@ final class AccessPolicy {
 
     private final RpcConfig.Access access;
     private final HostNames hosts;
+    private final InstantSource clock;
 
-    AccessPolicy(RpcConfig.Access access) {
+    AccessPolicy(RpcConfig.Access access, InstantSource clock) {
+        this.clock = clock;
         this.access = access;
         this.hosts = new HostNames(access.hosts());
     }
@@ -72,7 +75,8 @@ final class AccessPolicy {
      */
     Optional<Identity> identify(HttpHead head) {
         List<String> sent = secrets(head);
-        Optional<Tokens.Entry> token = sent.size() == 1 ? access.tokens().authenticate(sent.get(0)) : Optional.empty();
+        Optional<Tokens.Entry> token =
+                known(sent).filter(entry -> whyInvalid(entry).isEmpty());
         if (token.isPresent()) {
             return Optional.of(new Identity(token.get().rights(), token));
         }
@@ -83,14 +87,25 @@ final class AccessPolicy {
     }
 
     /** The response to a caller that {@link #identify} does not know. */
-    static HttpAnswer unauthorized(HttpHead head) {
-        return HttpAnswer.text(
-                        HttpResponseStatus.UNAUTHORIZED,
-                        secrets(head).isEmpty()
-                                ? "a bearer token is required: the node's operator creates one with quorate token create"
-                                : "invalid token: it is revoked, or of another node, or an operator token from before a"
-                                        + " restart")
-                .with("WWW-Authenticate", "Bearer");
+    HttpAnswer unauthorized(HttpHead head) {
+        List<String> sent = secrets(head);
+        String reason = sent.isEmpty()
+                ? "a bearer token is required: the node's operator creates one with quorate token create"
+                : known(sent)
+                        .flatMap(this::whyInvalid)
+                        .map(why -> why + ": ask the node's operator for a new one")
+                        .orElse("invalid token: it is revoked, or of another node, or an operator token from before a"
+                                + " restart");
+        return HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, reason).with("WWW-Authenticate", "Bearer");
+    }
+
+    /** Why a token is no longer valid; empty if it is. */
+    Optional<String> whyInvalid(Tokens.Entry token) {
+        return token.whyInvalid(clock.instant());
+    }
+
+    private Optional<Tokens.Entry> known(List<String> secrets) {
+        return secrets.size() == 1 ? access.tokens().find(secrets.get(0)) : Optional.empty();
     }
 
     private static boolean isLocal(HttpHead head) {

@@ -8,12 +8,12 @@ import io.quorate.network.limits.ResourceScope;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
-import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Serves JSON-RPC over one WebSocket. Each message is a request body, as over HTTP; responses are sent as they are ready. */
 record CallSocket(
@@ -23,12 +23,11 @@ record CallSocket(
         Function<ResourceScope, Lease> shares,
         ResourceScope from,
         Rights rights,
-        Optional<Tokens.Entry> token,
+        Supplier<Optional<String>> tokenProblem,
         SocketLimits limits,
         Drain drain)
         implements SocketService {
     private static final String PROTOCOL = "quorate";
-    private static final int POLICY_VIOLATION = 1008;
     private static final int INTERNAL_ERROR = 1011;
 
     @Override
@@ -37,12 +36,15 @@ record CallSocket(
     }
 
     @Override
+    public Optional<String> denial() {
+        return tokenProblem.get();
+    }
+
+    @Override
     public Listener opened(SocketPeer peer) {
         // A response may take at most half of the send queue, so that a single long one cannot overflow the queue and
         // close the connection.
         Subscriber subscriber = feed.connect(peer, from, rights, limits.queueBytes() / 2);
-        Runnable revoked = () -> peer.close(POLICY_VIOLATION, "the token was revoked");
-        token.ifPresent(entry -> entry.watch(revoked));
         return new Listener() {
             @Override
             public void received(byte[] message) {
@@ -62,7 +64,6 @@ record CallSocket(
 
             @Override
             public void closed() {
-                token.ifPresent(entry -> entry.unwatch(revoked));
                 subscriber.close();
             }
         };

@@ -44,7 +44,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -113,7 +112,8 @@ public final class RpcServer implements AutoCloseable {
                 feed,
                 node.limits(),
                 drain,
-                Dashboard.load());
+                Dashboard.load(),
+                new AccessPolicy(config.access(), clocks.wall()));
         try {
             HttpServer.Listening http = HttpServer.start(
                     "rpc-io", IO_THREADS, config.bind(), config.http(), HttpServer.Port.RPC, node.limits(), service);
@@ -192,31 +192,6 @@ public final class RpcServer implements AutoCloseable {
         private static final List<HttpMethod> READ_AND_CALL =
                 List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.POST, HttpMethod.OPTIONS);
 
-        Service(
-                RpcConfig config,
-                Probe live,
-                Probe health,
-                Probe ready,
-                Workers workers,
-                JsonRpc rpc,
-                Feed feed,
-                LimitTree limits,
-                Drain drain,
-                Dashboard dashboard) {
-            this(
-                    config,
-                    live,
-                    health,
-                    ready,
-                    workers,
-                    rpc,
-                    feed,
-                    limits,
-                    drain,
-                    dashboard,
-                    new AccessPolicy(config.access()));
-        }
-
         /** The methods allowed for a path; empty if there is no such path. */
         private List<HttpMethod> allowedMethods(String path) {
             return switch (path) {
@@ -248,7 +223,7 @@ public final class RpcServer implements AutoCloseable {
             // With CORS headers, an allowed web page can read the error.
             return access.refuse(head)
                     .or(() -> isCall && access.identify(head).isEmpty()
-                            ? Optional.of(AccessPolicy.unauthorized(head))
+                            ? Optional.of(access.unauthorized(head))
                             : Optional.empty())
                     .map(answer -> access.allowedOrigin(head.headers())
                             .map(origin -> withCors(answer, origin))
@@ -273,7 +248,7 @@ public final class RpcServer implements AutoCloseable {
                             this::responseMemory,
                             AccessPolicy.scope(head, caller.rights()),
                             caller.rights(),
-                            caller.token(),
+                            () -> caller.token().flatMap(access::whyInvalid),
                             config.http().sockets(),
                             drain));
         }
@@ -300,10 +275,10 @@ public final class RpcServer implements AutoCloseable {
                 case READY -> ready.answer(mayRead(head));
                 default -> {
                     if (head.method().equals(HttpMethod.POST)) {
-                        // Identified again: the token may have been revoked while the body arrived.
+                        // Identified again: the token may have expired or been revoked while the body arrived.
                         yield access.identify(head)
                                 .map(caller -> calls(head, body, caller.rights()))
-                                .orElseGet(() -> CompletableFuture.completedFuture(AccessPolicy.unauthorized(head)));
+                                .orElseGet(() -> CompletableFuture.completedFuture(access.unauthorized(head)));
                     }
                     boolean preflight = head.method().equals(HttpMethod.OPTIONS);
                     HttpAnswer noContent = HttpAnswer.empty(HttpResponseStatus.NO_CONTENT);

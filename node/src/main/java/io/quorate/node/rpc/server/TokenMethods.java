@@ -14,8 +14,10 @@ import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Tokens;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,9 @@ import org.slf4j.LoggerFactory;
 public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.rpc");
 
+    /** The end of the year 9999. */
+    private static final long LATEST_EXPIRY = 253_402_300_799_999L;
+
     @RpcFunction(value = "token.create", errors = ErrorCode.STORAGE_FAILED)
     @Doc("Adds a named token to this node.")
     Token create(
@@ -35,14 +40,19 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             @Doc("the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits") @Values(min = 64, max = 64)
                     String sha256,
             @Doc("each is read, submit, vote:INSTANCE or admin") @Values(min = 1, max = 256) List<String> scopes,
+            @Doc("when the token expires, in milliseconds since 1970")
+                    @Values(min = 0, max = LATEST_EXPIRY, fallback = "it never expires")
+                    Optional<Long> expiresMillis,
             Arguments call)
             throws RpcException {
         Token token = new Token(
                 name,
                 scopes.stream().map(this::completed).distinct().sorted().toList(),
                 clock.millis(),
-                callerOf(call));
+                callerOf(call),
+                expiresMillis);
         try {
+            checkExpiry(token);
             tokens.create(token, sha256);
         } catch (IllegalArgumentException e) {
             throw RpcError.of(ErrorCode.INVALID_PARAMS, String.valueOf(e.getMessage()))
@@ -51,8 +61,26 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             throw RpcError.of(ErrorCode.STORAGE_FAILED, "cannot store the token: " + FileErrors.reason(e))
                     .asException();
         }
-        LOG.info("token {} created by {}, with the scopes {}", name, token.createdBy(), token.scopes());
+        LOG.info(
+                "token {} created by {}, with the scopes {}{}",
+                name,
+                token.createdBy(),
+                token.scopes(),
+                token.expiry().map(time -> ", valid until " + time).orElse(""));
         return token;
+    }
+
+    private void checkExpiry(Token token) {
+        Instant now = Instant.ofEpochMilli(token.createdMillis());
+        if (token.isExpiredAt(now)) {
+            throw new IllegalArgumentException("the expiry must be in the future: the node's time is " + now);
+        }
+        // Otherwise the holder of an admin token could undo its expiry.
+        Optional<Instant> limit = tokens.named(token.createdBy()).flatMap(Token::expiry);
+        if (limit.isPresent() && !token.isExpiredAt(limit.get())) {
+            throw new IllegalArgumentException("a token cannot outlive the token that creates it: give it an expiry of "
+                    + limit.get() + " or earlier");
+        }
     }
 
     private String completed(String scope) {
@@ -64,7 +92,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
     }
 
     @RpcFunction("token.list")
-    @Doc("The named tokens of this node, without their secrets.")
+    @Doc("The named tokens of this node, including expired ones, without their secrets.")
     TokenList list() {
         return new TokenList(tokens.list());
     }

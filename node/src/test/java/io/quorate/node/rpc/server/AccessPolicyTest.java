@@ -14,6 +14,7 @@ import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +41,9 @@ class AccessPolicyTest {
         }
         try {
             HttpHead head = new HttpHead(HttpMethod.POST, "/", all, InetAddress.getByName(local), Origin.LOOPBACK);
-            return new AccessPolicy(access).identify(head).map(AccessPolicy.Identity::rights);
+            return new AccessPolicy(access, InstantSource.system())
+                    .identify(head)
+                    .map(AccessPolicy.Identity::rights);
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(e);
         }
@@ -49,7 +52,7 @@ class AccessPolicyTest {
     private static ResourceScope scope(RpcConfig.Access access, Origin from, String header, String value) {
         HttpHeaders headers =
                 new DefaultHttpHeaders().add("Host", "localhost:9944").add(header, value);
-        return new AccessPolicy(access)
+        return new AccessPolicy(access, InstantSource.system())
                 .scope(new HttpHead(HttpMethod.POST, "/", headers, InetAddress.getLoopbackAddress(), from));
     }
 

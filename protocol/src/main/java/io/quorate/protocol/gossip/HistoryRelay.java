@@ -81,12 +81,10 @@ public final class HistoryRelay {
         fresh.second = known != null && known.ticks == 0;
         fresh.routes.add(from);
         requests.put(query.validator(), fresh);
-        // The request also goes to every other node with the author's key, because that is how a doppelganger is found.
-        Set<PeerId> to = new TreeSet<>(peers.notConnectedTo(author.get(), set, round));
-        // A validator's first status is still on its way. If it turns out to need this relay, it gets the next attempt.
+        // A validator whose first status is still on its way gets the next attempt, if it turns out to need this relay.
         // Otherwise validators that start together would each forward every request to all others.
-        to.removeIf(peer ->
-                peers.status(peer).isEmpty() && peers.validator(peer, set).isPresent());
+        Set<PeerId> to = new TreeSet<>(peers.knownNotConnectedTo(author.get(), set, round));
+        // The request also goes to every other node with the author's key, because that is how a doppelganger is found.
         to.addAll(peers.allOf(author.get(), set));
         to.remove(from);
         to.forEach(peer -> network.send(peer, request));

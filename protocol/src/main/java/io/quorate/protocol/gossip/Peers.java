@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -29,6 +30,9 @@ public final class Peers {
     private final Map<PublicKey, TreeSet<PeerId>> byKey = new TreeMap<>();
     /** For each epoch, the number of peers that report a connection to all of its validators. */
     private final Map<Epoch, Integer> fullyConnected = new TreeMap<>();
+
+    /** The peers that have proved a consensus key, and whose first status is still on its way. */
+    private final Set<PeerId> awaitingStatus = new TreeSet<>();
 
     private Optional<ValidatorSet> countedIn = Optional.empty();
     private final BitSet counted = new BitSet();
@@ -71,6 +75,7 @@ public final class Peers {
         Peer fresh = new Peer(validator);
         disconnected(id);
         peers.put(id, fresh);
+        validator.ifPresent(key -> awaitingStatus.add(id));
         validator.ifPresent(
                 key -> byKey.computeIfAbsent(key, first -> new TreeSet<>()).add(id));
         countedIn.flatMap(fresh::index).ifPresent(index -> counted.set(index.number()));
@@ -87,6 +92,7 @@ public final class Peers {
     public void disconnected(PeerId id) {
         Peer gone = peers.remove(id);
         if (gone != null) {
+            awaitingStatus.remove(id);
             setFullyConnected(gone, Optional.empty());
             countedIn = Optional.empty();
             gone.validator.ifPresent(
@@ -139,6 +145,7 @@ public final class Peers {
         if (peer != null) {
             peer.status = Optional.of(status);
             peer.statuses++;
+            awaitingStatus.remove(id);
             boolean all = status.connected().count() == status.connected().setSize();
             setFullyConnected(peer, all ? Optional.of(status.round().epoch()) : Optional.empty());
             raise(peer, status.round());
@@ -293,6 +300,16 @@ public final class Peers {
             }
         }
         return others;
+    }
+
+    /** The same without the validators that have not sent a status yet. When all start together, those are most peers. */
+    List<PeerId> knownNotConnectedTo(ValidatorIndex author, ValidatorSet set, Round round) {
+        if (fullyConnected.getOrDefault(round.epoch(), 0) + awaitingStatus.size() == peers.size()) {
+            return List.of();
+        }
+        return notConnectedTo(author, set, round).stream()
+                .filter(peer -> !awaitingStatus.contains(peer))
+                .toList();
     }
 
     private static boolean reportsConnection(Peer peer, ValidatorIndex author, ValidatorSet set, Round round) {

@@ -2,6 +2,8 @@ package io.quorate.node.health;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.NodeStanding;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
@@ -84,6 +86,34 @@ public record NodeHealth(
         return consensusProblem()
                 .or(() -> replica.syncTarget().map(target -> "catching up to height " + target))
                 .or(() -> signingIf(signing.isStarting()));
+    }
+
+    /**
+     * How well this node could vote if a signer served it.
+     *
+     * @param own the key of its member's validator. A spare node does not hold that key, but would vote with it
+     */
+    public NodeStanding standing(Optional<PublicKey> own) {
+        NodeStanding withoutQuorum =
+                peers.stream().allMatch(PeerSummary::isSilent) ? NodeStanding.UNABLE : NodeStanding.CONNECTED;
+        return switch (progress) {
+            case FINALIZING -> NodeStanding.FINALIZING;
+            case STARTING, STALLED -> reachesQuorum(own) ? NodeStanding.REACHES_QUORUM : withoutQuorum;
+            case CATCHING_UP, BEHIND -> withoutQuorum;
+            case LEFT_BEHIND, UPGRADE_REQUIRED, DISK_STALLED, STOPPED -> NodeStanding.UNABLE;
+        };
+    }
+
+    private boolean reachesQuorum(Optional<PublicKey> own) {
+        ValidatorSet set = replica.epoch().set();
+        Signers none = Signers.none(set.size());
+        Signers reached = own.flatMap(set::indexOf).map(none::with).orElse(none);
+        for (ValidatorHealth validator : validators) {
+            if (validator.isConnected()) {
+                reached = reached.with(validator.index());
+            }
+        }
+        return set.isQuorum(reached);
     }
 
     /** This machine's clock offset, if that needs correcting. */

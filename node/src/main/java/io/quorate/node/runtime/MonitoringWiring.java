@@ -1,7 +1,5 @@
 package io.quorate.node.runtime;
 
-import io.quorate.chain.ChainQueries;
-import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.health.HealthMonitor;
@@ -56,7 +54,7 @@ final class MonitoringWiring {
                 activity,
                 keys.consensus(),
                 () -> signer.flatMap(SignerClient::problem),
-                () -> registeredConsensusKeys(storage),
+                () -> storage.consensusKeysOfMember(keys.operator().publicKey()),
                 () -> MemberProblem.find(
                         store.state(), keys.consensus().held(), keys.operator().publicKey(), owners),
                 storage.diskMonitor::health,
@@ -69,11 +67,5 @@ final class MonitoringWiring {
     List<Observer> observers() {
         return List.of(
                 instruments.observer(reports::nanos), new LogObserver(names, System::nanoTime), recent, activity, lag);
-    }
-
-    private static Optional<ValidatorAccount.Keys> registeredConsensusKeys(StorageWiring storage) {
-        ChainQueries queries = new ChainQueries(storage.store.state());
-        return queries.validator(queries.accountOf(storage.keys.operator().publicKey()))
-                .flatMap(ValidatorAccount::keys);
     }
 }

@@ -1,6 +1,8 @@
 package io.quorate.node.runtime;
 
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.limits.LimitTree;
 import io.quorate.network.memory.FullCollections;
 import io.quorate.node.health.DiskMonitor;
@@ -71,12 +73,18 @@ final class PeriodicChecks {
         LimitTree limits = parts.node.limits;
         NodeHealth current = parts.monitoring.health.check(published.snapshot(), peers.connected.get());
         healthLog.report(current);
+        parts.signer.ifPresent(signer -> signer.announce(current.standing(ownValidator())));
         peers.log.throttled(limits.offenders().recent());
         instruments.report(current);
         instruments.report(peers.network.traffic());
         instruments.reportDropped(peers.verifierPool.dropped(), parts.node.inbox.dropped());
         instruments.report(limits);
         instruments.reportDuplicates(peers.verifierPool.repeated());
+    }
+
+    /** It is found by the node key, which is the only key of a spare node that its member must have registered. */
+    private Optional<PublicKey> ownValidator() {
+        return storage.consensusKeysOfMember(storage.keys.node().publicKey()).map(ValidatorAccount.Keys::current);
     }
 
     private void checkAdmission() {

@@ -1,6 +1,9 @@
 package io.quorate.node.runtime;
 
 import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.network.limits.DiskReserve;
 import io.quorate.node.config.NodeConfig;
@@ -12,6 +15,7 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.journal.JournalLimits;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Opens what a node has on disk: the base path, the keys, the block store and the signing journal. */
@@ -52,5 +56,11 @@ final class StorageWiring {
         this.journal = resources.add(FileSigningJournal.open(base, node.genesis.chain(), JournalLimits.DEFAULT));
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
         this.diskMonitor = new DiskMonitor(store::unfinishedWrite, store::damage);
+    }
+
+    /** The consensus keys that the final state names for the member to which a key belongs. */
+    Optional<ValidatorAccount.Keys> consensusKeysOfMember(PublicKey key) {
+        ChainQueries queries = new ChainQueries(store.state());
+        return queries.validator(queries.accountOf(key)).flatMap(ValidatorAccount::keys);
     }
 }

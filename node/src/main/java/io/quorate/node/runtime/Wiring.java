@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 final class Wiring {
     final NodeContext node;
     final StorageWiring storage;
+    final Optional<SignerClient> signer;
     final MonitoringWiring monitoring;
     final ChainWiring execution;
     final PeerWiring peers;
@@ -46,7 +47,7 @@ final class Wiring {
         SignatureScheme scheme = Chains.votes(node.genesis);
         this.storage = new StorageWiring(node, loaded, scheme, keySource, resources);
         // The signer is dialled early, so that the first handshakes with peers usually prove the consensus key already.
-        Optional<SignerClient> signer = dialSigner(scheme).map(resources::add);
+        this.signer = dialSigner(scheme).map(resources::add);
         TimerThread events = resources.add(TimerThread.named("events"));
         this.monitoring = new MonitoringWiring(node, storage, signer, resources);
         this.execution = new ChainWiring(node, loaded, scheme, storage, monitoring.instruments);
@@ -59,7 +60,7 @@ final class Wiring {
         this.snapshots = resources.add(createSnapshotService());
         this.admission = new PeerAdmission(
                 node.config, peers.network, storage.store, node.published::sets, monitoring.health::isOutdated);
-        start(replica, signer, consensusStart, resources);
+        start(replica, consensusStart, resources);
         this.requestAdmissionRefresh = followState(resources.add(TimerThread.named("admission")), admission::refresh);
         new PeriodicChecks(this).start(events, resources);
     }
@@ -123,8 +124,7 @@ final class Wiring {
         node.termination.onSyncStatus(status);
     }
 
-    private void start(
-            ReplicaWiring replica, Optional<SignerClient> signer, Executor consensusStart, Resources resources) {
+    private void start(ReplicaWiring replica, Executor consensusStart, Resources resources) {
         snapshots.serve(storage.store, node.config.storage().servedSnapshotInterval());
         resources.add(replica.thread::stop);
 

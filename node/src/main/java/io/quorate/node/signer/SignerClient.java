@@ -21,6 +21,7 @@ import io.quorate.node.health.SignerProblem;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
@@ -44,6 +45,9 @@ public final class SignerClient implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
     private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** An older assessment of the node is void, because whatever keeps it from making a new one may keep it from voting. */
+    private static final long STANDING_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final Multiaddr address;
     private final NodeKey own;
     private final ChainId chain;
@@ -60,7 +64,10 @@ public final class SignerClient implements AutoCloseable {
     private volatile Optional<SignerProblem> problem =
             Optional.of(new SignerProblem(NodeSigning.SIGNER_ABSENT, "connecting"));
     private volatile Runnable keysChanged = () -> {};
+    private volatile Assessment assessment = new Assessment(NodeStanding.UNABLE, System.nanoTime());
     private volatile boolean closed;
+
+    private record Assessment(NodeStanding standing, long nanos) {}
 
     private SignerClient(
             Multiaddr address,
@@ -105,6 +112,16 @@ public final class SignerClient implements AutoCloseable {
         keysChanged = listener;
         listener.run();
         return () -> keysChanged = () -> {};
+    }
+
+    /** Sets what the node tells its signer about itself. Call it about once a second. */
+    public void announce(NodeStanding standing) {
+        assessment = new Assessment(standing, System.nanoTime());
+    }
+
+    NodeStanding standing() {
+        Assessment latest = assessment;
+        return System.nanoTime() - latest.nanos() > STANDING_LIFETIME_NANOS ? NodeStanding.UNABLE : latest.standing();
     }
 
     /** Why the signer gives no signatures now. */

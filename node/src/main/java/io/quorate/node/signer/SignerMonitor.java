@@ -65,6 +65,13 @@ final class SignerMonitor {
         LOG.info("serving node {}", node);
     }
 
+    void replaced(PeerId previous, PeerId next) {
+        LOG.warn(
+                "node {} takes over, because it is better able to vote than node {}: run quorate diagnose against the latter",
+                next,
+                previous);
+    }
+
     void closed(PeerId node) {
         serving = false;
         LOG.info("the connection of node {} has ended", node);

@@ -81,6 +81,7 @@ public final class SignerServer implements AutoCloseable {
 
     // Owned by the event loop.
     private final Deque<NodeConnection> waiting = new ArrayDeque<>();
+    private Optional<NodeConnection> served = Optional.empty();
     private long connections;
     private int queuedBytes;
 
@@ -228,11 +229,14 @@ public final class SignerServer implements AutoCloseable {
         private Optional<SigningService.Client> client = Optional.empty();
         private boolean hasCalled;
         private boolean reachedService;
-        private boolean served;
 
         NodeConnection(SocketChannel channel) {
             super(channel);
             this.host = channel.remoteAddress().getAddress();
+        }
+
+        private boolean isServed() {
+            return served.equals(Optional.of(this));
         }
 
         boolean isPinned() {
@@ -249,7 +253,7 @@ public final class SignerServer implements AutoCloseable {
         void received(byte[] message) {
             SigningService.Client caller = client.orElseThrow();
             int bytes = Math.max(MIN_CALL_BYTES, message.length);
-            if ((hasCalled && !served) || queuedBytes + bytes > MAX_QUEUED_BYTES) {
+            if ((hasCalled && !isServed()) || queuedBytes + bytes > MAX_QUEUED_BYTES) {
                 close();
                 return;
             }
@@ -306,12 +310,17 @@ public final class SignerServer implements AutoCloseable {
             if (reply instanceof SignerReply.NotSigned refused) {
                 monitor.refused(node, refused);
             } else if (reply instanceof SignerReply.Opened && waiting.remove(this)) {
-                served = true;
+                Optional<NodeConnection> replaced = served;
+                served = Optional.of(this);
+                replaced.ifPresent(previous -> {
+                    monitor.replaced(previous.client.orElseThrow().node(), node);
+                    previous.close();
+                });
                 monitor.opened(node);
             }
             send(SignerCodec.encode(reply), () -> {
                 queuedBytes -= bytes;
-                if (!served) {
+                if (!isServed()) {
                     close();
                 }
             });
@@ -325,7 +334,8 @@ public final class SignerServer implements AutoCloseable {
                 // The disconnection is queued behind this node's calls, so that the next node receives every vote that
                 // this one has asked for.
                 worker.execute(() -> service.disconnected(caller));
-                if (served) {
+                if (isServed()) {
+                    served = Optional.empty();
                     monitor.closed(caller.node());
                 }
             }

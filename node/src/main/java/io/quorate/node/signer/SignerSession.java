@@ -47,7 +47,7 @@ final class SignerSession extends SignerChannel {
     @Override
     int authenticated(PeerId peer) {
         if (client.isSigner(peer)) {
-            call(new SignerCall.Open(client.chain()));
+            call(new SignerCall.Open(client.chain(), client.standing()));
         } else {
             end(NodeSigning.SIGNER_ABSENT, "the peer id at that address is " + peer + ", not the one in --signer");
         }
@@ -78,7 +78,7 @@ final class SignerSession extends SignerChannel {
             } else if (now - reportedNanos > REPORT_NANOS) {
                 client.recovered();
             }
-            call(new SignerCall.Ping());
+            call(new SignerCall.Ping(client.standing()));
         }
     }
 

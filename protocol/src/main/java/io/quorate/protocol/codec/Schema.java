@@ -144,7 +144,8 @@ final class Schema {
         add(MessageKind.HISTORY_RESPONSE, answer);
         signerCall = MessageShape.of(
                 "call to a signer",
-                Field.message(1, MessageShape.of("opening", Field.number(1), Field.bytes(2, Hash.SIZE))),
+                Field.message(
+                        1, MessageShape.of("opening", Field.number(1), Field.bytes(2, Hash.SIZE), Field.number(3))),
                 Field.message(
                         2,
                         MessageShape.of(
@@ -153,7 +154,8 @@ final class Schema {
                                 Field.message(2, subject),
                                 Field.bytes(3, BlockHeader.BYTES))),
                 Field.message(3, query),
-                Field.message(4, answer));
+                Field.message(4, answer),
+                Field.message(5, MessageShape.of("ping", Field.number(1))));
         messages.put(
                 MessageKind.SNAPSHOT,
                 MessageShape.of(

@@ -9,6 +9,7 @@ import io.quorate.protocol.codec.wire.SignerWire;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.HistoryAnswer;
+import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
@@ -27,7 +28,7 @@ public final class SignerCodec {
     public static final int MAX_REPLY_BYTES =
             SignerReply.MAX_KEYS * ((SignerReply.MAX_VOTES + 1) * VOTE_BYTES + PublicKey.MAX_BYTES);
 
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int MAX_REASON_BYTES = 1_024;
     private static final Schema SCHEMA = Schema.within(Limits.WIDEST);
     private static final MessageShape KEY = MessageShape.of(
@@ -48,7 +49,11 @@ public final class SignerCodec {
         if (call instanceof SignerCall.Open open) {
             wire.setOpen(SignerWire.SignerCall.Open.newBuilder()
                     .setVersion(VERSION)
-                    .setChainId(ToWire.shared(open.chain().hash().toBytes())));
+                    .setChainId(ToWire.shared(open.chain().hash().toBytes()))
+                    .setStanding(open.standing().code()));
+        } else if (call instanceof SignerCall.Ping ping) {
+            wire.setPing(SignerWire.SignerCall.Ping.newBuilder()
+                    .setStanding(ping.standing().code()));
         } else if (call instanceof SigningRequest.OfVote vote) {
             wire.setVote(SignerWire.SignerCall.UnsignedVote.newBuilder()
                     .setKey(ToWire.shared(vote.key().toBytes()))
@@ -95,7 +100,8 @@ public final class SignerCodec {
             case VOTE -> vote(wire.getVote());
             case QUERY -> new SigningRequest.OfQuery(FromWire.historyQuery(wire.getQuery()));
             case ANSWER -> new SigningRequest.OfAnswer(FromWire.historyAnswer(wire.getAnswer()));
-            case BODY_NOT_SET -> new SignerCall.Ping();
+            case PING -> new SignerCall.Ping(standing(wire.getPing().getStanding()));
+            case BODY_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         };
     }
 
@@ -104,7 +110,14 @@ public final class SignerCodec {
                 wire.getVersion() == VERSION,
                 "the node uses version " + wire.getVersion() + ", the signer version " + VERSION
                         + ": run the same release of quorate on both");
-        return new SignerCall.Open(new ChainId(Hash.of(wire.getChainId().toByteArray())));
+        return new SignerCall.Open(new ChainId(Hash.of(wire.getChainId().toByteArray())), standing(wire.getStanding()));
+    }
+
+    private static NodeStanding standing(int code) {
+        return Stream.of(NodeStanding.values())
+                .filter(standing -> standing.code() == code)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no standing of a node " + code));
     }
 
     private static SignerCall vote(SignerWire.SignerCall.UnsignedVote wire) {

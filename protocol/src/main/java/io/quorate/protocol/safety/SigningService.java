@@ -6,6 +6,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
@@ -25,9 +26,22 @@ import java.util.function.Supplier;
  * <p>An exception of a journal or a key is fatal. Not thread-safe.
  */
 public final class SigningService {
+    /**
+     * How many pings the served node may send with a worse standing than a waiting node's, before it is replaced. Two
+     * healthy nodes notice the same event at slightly different times, and that must not move the signer.
+     */
+    public static final int GRACE_PINGS = 5;
+
     private final ChainId chain;
     private final Map<PublicKey, GuardedKey> keys = new LinkedHashMap<>();
     private Optional<Client> served = Optional.empty();
+    private NodeStanding servedStanding = NodeStanding.UNABLE;
+
+    /** The waiting nodes whose standing is better than that of the served one. The caller admits only a few nodes. */
+    private final Map<PeerId, Challenge> challenges = new LinkedHashMap<>();
+
+    /** @param pings how many pings the served node has sent since this node's standing became the better one */
+    private record Challenge(NodeStanding standing, int pings) {}
 
     /** A key with all that it has signed. */
     public record GuardedKey(Signer signer, KeyHistory history) {}
@@ -49,7 +63,7 @@ public final class SigningService {
         }
     }
 
-    /** Answers a call. The reply may be sent at once. */
+    /** Answers a call. The reply may be sent at once. A new session ends the previous one, if there is any. */
     public SignerReply reply(Client client, SignerCall call) {
         if (call instanceof SignerCall.Open open) {
             return open(client, open);
@@ -57,7 +71,26 @@ public final class SigningService {
         if (!served.equals(Optional.of(client))) {
             return invalid("this connection has no session");
         }
-        return call instanceof SigningRequest request ? sign(request) : new SignerReply.Pong();
+        return call instanceof SignerCall.Ping ping ? ping(ping) : sign((SigningRequest) call);
+    }
+
+    private SignerReply ping(SignerCall.Ping ping) {
+        servedStanding = ping.standing();
+        challenges.values().removeIf(challenge -> !challenge.standing().isBetterThan(servedStanding));
+        challenges.replaceAll(
+                (node, challenge) -> new Challenge(challenge.standing(), Math.min(GRACE_PINGS, challenge.pings() + 1)));
+        return new SignerReply.Pong();
+    }
+
+    /** Notes the standing of a waiting node, and returns whether it has been better than the served one for long enough. */
+    private boolean challenge(PeerId node, NodeStanding standing) {
+        if (!standing.isBetterThan(servedStanding)) {
+            challenges.remove(node);
+            return false;
+        }
+        int pings = challenges.containsKey(node) ? challenges.get(node).pings() : 0;
+        challenges.put(node, new Challenge(standing, pings));
+        return pings >= GRACE_PINGS;
     }
 
     /** Called when a connection has ended. If it was served, another node may take over. */
@@ -70,12 +103,14 @@ public final class SigningService {
             return invalid("the signer has genesis " + chain.shortHex() + ", the node genesis "
                     + open.chain().shortHex() + ": give both the same --chain");
         }
-        if (served.isPresent()) {
+        if (served.isPresent() && !challenge(client.node(), open.standing())) {
             return new SignerReply.NotSigned(
                     SignerReply.Cause.BUSY,
                     "the signer serves node " + served.get().node());
         }
         served = Optional.of(client);
+        servedStanding = open.standing();
+        challenges.clear();
         byte[] statement = SigningBytes.of(chain, client.node());
         return new SignerReply.Opened(keys.values().stream()
                 .map(key -> new SignerReply.HeldKey(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
+import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.SignerCall;
@@ -31,7 +32,8 @@ class SignerCodecTest {
     @Test
     void everyMessageHasItsGoldenEncoding() {
         Proposal proposal = samples.proposal();
-        check("open", new SignerCall.Open(samples.chain()));
+        check("open", new SignerCall.Open(samples.chain(), NodeStanding.CONNECTED));
+        check("ping", new SignerCall.Ping(NodeStanding.FINALIZING));
         check("vote", new SigningRequest.OfVote(key, samples.subject(VoteKind.NULLIFY), Optional.empty()));
         check(
                 "proposal",
@@ -51,8 +53,7 @@ class SignerCodecTest {
     }
 
     @Test
-    void aPingAndItsReplyAreEmpty() {
-        assertThat(SignerCodec.decodeCall(new byte[0])).isEqualTo(new SignerCall.Ping());
+    void theReplyToAPingIsEmpty() {
         assertThat(SignerCodec.encode(new SignerReply.Pong())).isEmpty();
     }
 
@@ -61,7 +62,7 @@ class SignerCodecTest {
     void mutatedCallDecodesToADifferentCallOrIsRejected() {
         Proposal proposal = samples.proposal();
         for (SignerCall call : List.of(
-                new SignerCall.Open(samples.chain()),
+                new SignerCall.Open(samples.chain(), NodeStanding.CONNECTED),
                 new SigningRequest.OfAnswer(samples.historyAnswer()),
                 new SigningRequest.OfVote(
                         key,

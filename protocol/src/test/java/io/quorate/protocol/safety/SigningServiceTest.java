@@ -14,6 +14,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
+import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** consensus.md, Signers. The key signs differently each time, as Falcon does. */
 class SigningServiceTest {
@@ -59,7 +61,7 @@ class SigningServiceTest {
         journal.crash(0);
         history = KeyHistory.recover(journal).orElseThrow();
         service = new SigningService(chain, List.of(new SigningService.GuardedKey(key, history)));
-        service.reply(NODE, new SignerCall.Open(chain));
+        service.reply(NODE, open(NodeStanding.FINALIZING));
     }
 
     private SigningRequest request(Subject subject) {
@@ -98,19 +100,67 @@ class SigningServiceTest {
     void aSpareIsServedOnlyAfterTheFirstNodeAndGetsItsVotes() {
         ask(VoteKind.NULLIFY, 1, 1);
         service.disconnected(SPARE);
-        assertThat(outcome(SPARE, new SignerCall.Open(chain))).isEqualTo("BUSY");
+        assertThat(outcome(SPARE, open(NodeStanding.FINALIZING))).isEqualTo("BUSY");
         service.disconnected(NODE);
-        SignerReply.Opened opened = (SignerReply.Opened) service.reply(SPARE, new SignerCall.Open(chain));
+        SignerReply.Opened opened = (SignerReply.Opened) service.reply(SPARE, open(NodeStanding.FINALIZING));
         assertThat(opened.keys().get(0).votes())
                 .extracting(Vote::subject)
                 .containsExactly(Subject.nullify(Round.of(1, 1)));
         assertThat(ask(VoteKind.NULLIFY, 1, 2)).isEqualTo("INVALID_REQUEST");
     }
 
+    private SignerCall open(NodeStanding standing) {
+        return new SignerCall.Open(chain, standing);
+    }
+
+    /** Lets the served node ping and the spare ask in turn. Returns whether the spare has taken over. */
+    private boolean compete(NodeStanding served, NodeStanding spare, int pings) {
+        for (int i = 0; i < pings; i++) {
+            service.reply(NODE, new SignerCall.Ping(served));
+            if (outcome(SPARE, open(spare)).equals("OK")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Test
+    void aSpareTakesOverFromAWorseNodeAndCannotContradictIt() {
+        ask(VoteKind.NULLIFY, 1, 1);
+        assertThat(compete(NodeStanding.UNABLE, NodeStanding.CONNECTED, SigningService.GRACE_PINGS))
+                .isFalse();
+        assertThat(compete(NodeStanding.UNABLE, NodeStanding.CONNECTED, 1)).isTrue();
+
+        assertThat(ask(VoteKind.NULLIFY, 1, 2)).as("the replaced node").isEqualTo("INVALID_REQUEST");
+        service.disconnected(NODE);
+        assertThat(outcome(SPARE, request(fresh(VoteKind.FINALIZE, 1, 1)))).isEqualTo("CONFLICT");
+        assertThat(outcome(NODE, open(NodeStanding.FINALIZING)))
+                .as("the spare has the same grace")
+                .isEqualTo("BUSY");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSpareThatIsNoBetterNeverTakesOver(NodeStanding both) {
+        assertThat(compete(both, both, 100)).isFalse();
+        assertThat(compete(both, NodeStanding.UNABLE, 100)).isFalse();
+    }
+
+    /** When the whole chain halts and resumes, either node may notice it first. */
+    @Test
+    void shortAdvantagesOfASpareDoNotAddUp() {
+        for (int halt = 0; halt < 10; halt++) {
+            assertThat(compete(NodeStanding.CONNECTED, NodeStanding.FINALIZING, SigningService.GRACE_PINGS - 1))
+                    .isFalse();
+            NodeStanding both = halt % 2 == 0 ? NodeStanding.CONNECTED : NodeStanding.FINALIZING;
+            assertThat(compete(both, both, 1)).isFalse();
+        }
+    }
+
     @Test
     void anotherChainKeyOrHeaderIsRefused() {
         Subject subject = proposal.vote().subject();
-        assertThat(outcome(SPARE, new SignerCall.Open(new ChainId(samples.hash()))))
+        assertThat(outcome(SPARE, new SignerCall.Open(new ChainId(samples.hash()), NodeStanding.FINALIZING)))
                 .isEqualTo("INVALID_REQUEST");
         assertThat(outcome(NODE, new SigningRequest.OfAnswer(samples.historyAnswer())))
                 .isEqualTo("INVALID_REQUEST");
@@ -181,7 +231,7 @@ class SigningServiceTest {
             return samples.signature();
         });
         service = new SigningService(chain, List.of(new SigningService.GuardedKey(failing, history)));
-        service.reply(NODE, new SignerCall.Open(chain));
+        service.reply(NODE, open(NodeStanding.FINALIZING));
         HistoryQuery query = new HistoryQuery(key.publicKey(), new BlockTime(1), 1, Round.GENESIS);
         HistoryAnswer answer = new HistoryAnswer(query, key.publicKey(), Round.GENESIS, true, List.of(proposal.vote()));
 

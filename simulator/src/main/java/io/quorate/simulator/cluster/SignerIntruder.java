@@ -6,6 +6,7 @@ import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.safety.SigningService;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
@@ -55,7 +56,7 @@ record SignerIntruder(World world, SimulatedNode node, SimulatedSigner signer) {
     private Map<Subject, Signature> ask(List<Subject> subjects) {
         signer.disconnect();
         SigningService.Client client = signer.connect(node.id());
-        var unused = signer.call(client, new SignerCall.Open(world.genesis().chain()));
+        var unused = signer.call(client, new SignerCall.Open(world.genesis().chain(), NodeStanding.FINALIZING));
         Map<Subject, Signature> signatures = new TreeMap<>();
         for (Subject subject : subjects) {
             signer.call(client, new SigningRequest.OfVote(node.key(), subject, Optional.empty()))

@@ -5,6 +5,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.safety.SigningService;
+import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
@@ -77,12 +78,14 @@ final class SignerLink implements VotingKeys {
 
     private void open(SimulatedSigner remote) {
         SigningService.Client client = remote.connect(node.id());
-        remote.call(client, new SignerCall.Open(world.genesis().chain())).ifPresent(reply -> {
-            if (reply instanceof SignerReply.Opened opened) {
-                session = Optional.of(client);
-                node.step(new Input.SignerOpened(opened.keys()));
-            }
-        });
+        // Simulated nodes send no pings, so the signer moves only when a connection ends.
+        remote.call(client, new SignerCall.Open(world.genesis().chain(), NodeStanding.FINALIZING))
+                .ifPresent(reply -> {
+                    if (reply instanceof SignerReply.Opened opened) {
+                        session = Optional.of(client);
+                        node.step(new Input.SignerOpened(opened.keys()));
+                    }
+                });
     }
 
     /** Called when the node stops. */

@@ -51,6 +51,12 @@ final class FailoverCall {
     /** The most informative incomplete status so far. */
     private Optional<Reply> best = Optional.empty();
 
+    /** Present while the call is repeated at a node that has made a linearizable read. */
+    private Optional<Correction> correction = Optional.empty();
+
+    /** The height of a linearizable read, and the {@link System#nanoTime} at which it began. */
+    private record Correction(long height, long beganNanos) {}
+
     private record Reply(HttpEndpoint node, JsonNode result) {
         String status() {
             return result.path("status").asText();
@@ -88,7 +94,7 @@ final class FailoverCall {
         return MAPPER.createObjectNode();
     }
 
-    /** Only the response returned to the caller raises the session's height: a skipped node may be Byzantine. */
+    /** Only the node whose response is returned to the caller changes the session's heights: a skipped node may be Byzantine. */
     JsonNode run() throws RpcErrorException, IOException, InterruptedException {
         try {
             JsonNode result = tryNodes();
@@ -151,6 +157,12 @@ final class FailoverCall {
             waitLeft = waitLeft.minus(wait);
             return accept(new Reply(node, result));
         } catch (RpcErrorException e) {
+            if (e.code() == RpcErrorException.STALE && (!sent || kind == MethodKind.READ) && mayHaveSentFalseHeight()) {
+                Optional<JsonNode> repeated = repeatWithTrueHeight(node, last, end);
+                if (repeated.isPresent()) {
+                    return repeated;
+                }
+            }
             boolean retry =
                     !sent || (e.isNodeSpecific() && (kind.isIdempotent() || (kind.isWrite() && e.hadNoEffect())));
             if (!retry && ambiguous.isEmpty() && best.isEmpty()) {
@@ -175,6 +187,34 @@ final class FailoverCall {
         }
         session.avoid(node);
         return Optional.empty();
+    }
+
+    private boolean mayHaveSentFalseHeight() {
+        return correction.isEmpty()
+                && session.reported().needed()
+                        > Math.max(
+                                session.required(), parameters.path("minHeight").asLong());
+    }
+
+    /**
+     * A node that refuses a height may be behind, or the node that reported the height may have lied. A linearizable
+     * read settles this without trusting the latter: it includes every block that was final when it began.
+     */
+    private Optional<JsonNode> repeatWithTrueHeight(HttpEndpoint node, boolean last, long end)
+            throws RpcErrorException, IOException, InterruptedException {
+        long began = System.nanoTime();
+        ObjectNode read = object().put("limit", 0).put("consistency", Consistency.LINEARIZABLE.label());
+        try {
+            correction =
+                    Optional.of(new Correction(heightOfRead(exchange(node, "system.get_state", read, end)), began));
+        } catch (RpcErrorException | IOException e) {
+            return Optional.empty(); // the caller reports the first refusal
+        }
+        Optional<JsonNode> result = attempt(node, last);
+        if (result.isEmpty()) {
+            correction = Optional.empty();
+        }
+        return result;
     }
 
     /** A stale node would accept a write and never finalize it, and would report an old head. A read detects this. */
@@ -216,11 +256,14 @@ final class FailoverCall {
     }
 
     /** Adds the options of a read to its parameters. The caller's own {@code consistency} takes precedence. */
-    private ObjectNode withReadOptions(ObjectNode read, Consistency level) {
+    private ObjectNode withReadOptions(ObjectNode given, Consistency level) {
+        ObjectNode read = given.deepCopy();
+        long height =
+                Math.max(session.required(), correction.map(Correction::height).orElseGet(session.reported()::needed));
         String label = read.path("consistency").asText(level.label());
         if (!label.equals(Consistency.STALE.label())
-                && session.height() > read.path("minHeight").asLong()) {
-            read.put("minHeight", session.height());
+                && height > read.path("minHeight").asLong()) {
+            read.put("minHeight", height);
         }
         return read.put("consistency", label);
     }
@@ -241,12 +284,19 @@ final class FailoverCall {
 
     /** Records the height of a snapshot that was read, of a write, or of the writes of a batch. */
     private void observe(JsonNode answer) {
+        ReportedHeights reported = session.reported();
+        correction.ifPresent(found -> reported.correct(found.height(), found.beganNanos()));
         if (kind != MethodKind.QUERY) {
-            session.observe(answer.path("asOf").path("height").asLong());
-            session.observe(answer.path("height").asLong());
+
+            reported.add(Math.max(heightOfRead(answer), answer.path("height").asLong()));
+
             answer.path("results")
-                    .forEach(vote -> session.observe(vote.path("height").asLong()));
+                    .forEach(vote -> reported.add(vote.path("height").asLong()));
         }
+    }
+
+    private static long heightOfRead(JsonNode answer) {
+        return answer.path("asOf").path("height").asLong();
     }
 
     private static Duration until(long nanos) {

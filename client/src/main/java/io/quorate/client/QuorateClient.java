@@ -218,7 +218,7 @@ public record QuorateClient(RpcConnection connection) {
         if (!about.fits(receipt.claim())) {
             throw new IOException("the node's receipt does not match the request");
         }
-        connection.observe(receipt.proven().height());
+        connection.observeReported(receipt.proven().height());
         return receipt;
     }
 

@@ -124,14 +124,22 @@ public final class RpcConnection {
         return timeout;
     }
 
-    /** The greatest height of this connection's writes and reads, as the nodes reported it. */
+    /** The greatest height of this connection's writes and reads, as the nodes reported it. It falls if a report was false. */
     public Height height() {
-        return new Height(session.height());
+        return new Height(Math.max(session.required(), session.reported().greatest()));
     }
 
-    /** Makes later reads include this block, such as the {@link #height} of another process. Stale reads ignore it. */
+    /**
+     * Makes all later reads include this block, such as the {@link #height} of another process. Stale reads ignore it.
+     * The connection never doubts this height, as it does those that nodes report.
+     */
     public void observe(Height height) {
-        session.observe(height.number());
+        session.require(height.number());
+    }
+
+    /** Like {@link #observe}, for a height that is only the word of a node. */
+    void observeReported(Height height) {
+        session.reported().add(height.number());
     }
 
     private Duration remaining() {

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The nodes of a client, the one that it prefers, and the greatest height that it has seen. Thread-safe. */
+/** The nodes of a client, the one that it prefers, and the heights that its reads must include. Thread-safe. */
 final class Session {
     private final List<HttpEndpoint> endpoints;
     private final AtomicInteger preferred = new AtomicInteger();
-    private final AtomicLong height = new AtomicLong();
+    private final AtomicLong required = new AtomicLong();
+    private final ReportedHeights reported = new ReportedHeights(System::nanoTime);
 
     Session(List<RpcConnection.Node> nodes) {
         if (nodes.isEmpty()) {
@@ -43,11 +44,16 @@ final class Session {
         preferred.compareAndSet(index, (index + 1) % endpoints.size());
     }
 
-    long height() {
-        return height.get();
+    /** The height that the application has demanded. Unlike the word of a node, it is never dropped. */
+    long required() {
+        return required.get();
     }
 
-    void observe(long seen) {
-        height.accumulateAndGet(seen, Math::max);
+    void require(long height) {
+        required.accumulateAndGet(height, Math::max);
+    }
+
+    ReportedHeights reported() {
+        return reported;
     }
 }

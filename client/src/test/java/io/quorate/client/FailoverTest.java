@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,16 +53,23 @@ class FailoverTest {
 
     /** A node that answers probes as a fresh or a stale one does, and other calls in this order; the last answer repeats. */
     private Scripted node(String... answers) throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         List<JsonNode> calls = new CopyOnWriteArrayList<>();
-        server.createContext("/", exchange -> {
-            JsonNode call = JSON.readTree(exchange.getRequestBody());
+        String url = serve(call -> {
             String answer = answers[Math.min(calls.size(), answers.length - 1)];
             if (!call.path("method").asText().equals("system.get_state")) {
                 calls.add(call.path("params"));
             } else if (!answer.equals(STALE)) {
                 answer = "'result':{}";
             }
+            return answer;
+        });
+        return new Scripted(url, calls);
+    }
+
+    private String serve(Function<JsonNode, String> answers) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String answer = answers.apply(JSON.readTree(exchange.getRequestBody()));
             if (!answer.equals(DROP)) {
                 exchange.sendResponseHeaders(200, 0);
                 exchange.getResponseBody()
@@ -71,7 +79,12 @@ class FailoverTest {
         });
         server.start();
         servers.add(server);
-        return new Scripted("http://127.0.0.1:" + server.getAddress().getPort(), calls);
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** An honest node whose chain is at height 9. */
+    private String nodeAtNine() throws IOException {
+        return serve(call -> call.at("/params/minHeight").asLong() > 9 ? STALE : VALUE);
     }
 
     @AfterEach
@@ -210,6 +223,43 @@ class FailoverTest {
         QuorateClient.at(lying.url(), honest.url()).get("k");
 
         assertThat(honest.calls().get(0).path("minHeight").asLong()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kv.get", "kv.put"})
+    void aFalseHeightIsCorrectedByTheNextNode(String method) throws Exception {
+        String lying = node(VALUE.replace("'height':9", "'height':" + Long.MAX_VALUE), STALE)
+                .url();
+        QuorateClient client = QuorateClient.at(lying, nodeAtNine(), DOWN);
+        client.get("k");
+
+        call(client, method);
+
+        assertThat(client.connection().height()).isEqualTo(new Height(9));
+    }
+
+    @Test
+    void aHeightThatTheApplicationDemandsIsNeverCorrected() throws Exception {
+        QuorateClient client = QuorateClient.at(
+                node(VALUE.replace("'height':9", "'height':99"), STALE).url(), nodeAtNine());
+        client.get("k");
+        client.connection().observe(new Height(10));
+
+        assertThatThrownBy(() -> client.get("k")).hasMessage("stale");
+    }
+
+    @Test
+    void aNodeThatIsSkippedCannotLowerTheHeight() throws Exception {
+        String lying = serve(call -> call.at("/params/consistency").asText().equals("linearizable")
+                ? "'result':{'asOf':{'height':1}}"
+                : STALE);
+        Scripted honest = node(VALUE);
+        QuorateClient client = QuorateClient.at(node(executed(), STALE).url(), lying, honest.url());
+        client.submit(transaction, Duration.ZERO);
+
+        client.get("k");
+
+        assertThat(honest.calls().get(0).path("minHeight").asLong()).isEqualTo(7);
     }
 
     @Test

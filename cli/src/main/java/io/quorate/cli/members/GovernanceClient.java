@@ -50,9 +50,7 @@ public record GovernanceClient(RpcClient client) {
 
     /** Returns when the request is final. Later reads reflect it. */
     Executed submit(RequestFile signed) throws InterruptedException {
-        Executed done = client.call("member.submit", Json.of(signed), Executed.class);
-        client.connection().observe(done.height());
-        return done;
+        return client.call("member.submit", Json.of(signed), Executed.class);
     }
 
     private <T extends Record> T require(String method, ObjectNode parameters, Class<T> type)

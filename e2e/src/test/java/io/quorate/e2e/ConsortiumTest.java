@@ -111,8 +111,7 @@ class ConsortiumTest {
     private void manageKeys(Machine machine) throws Exception {
         String offline = block("member set-addresses")
                 .replace("/dns4/node.org-a.example/tcp/30333", machine.address())
-                .replace("org-a", machine.name())
-                .replace("member sign", "member sign --yes");
+                .replace("org-a", machine.name());
         assertThat(machine.follow(offline, at("org-a"))).contains("final in block");
 
         machine.follow(
@@ -236,7 +235,7 @@ class ConsortiumTest {
     private void replaceTheFounders() throws Exception {
         admit("org-f", "org-a", "org-b", "org-c");
         for (String founder : FOUNDERS.subList(0, 3)) {
-            assertThat(at(founder).follow(block("validator leave"))).contains("out of the set");
+            assertThat(at(founder).follow(block("validator leave"))).contains("the validator is out");
         }
         awaitSet("org-e", "org-f");
         assertThatThrownBy(() -> at("org-b").follow(block("validator join"))).hasMessageContaining("MEMBER_LEFT");

@@ -141,6 +141,9 @@ final class Machine implements AutoCloseable {
 
     private CommandResult run(String line, Machine carrier) {
         String whole = WITHOUT_RPC_OPTION.matcher(line).matches() ? line : line + " --rpc " + DEFAULT_URL;
+        if (line.contains("--owner-key") && !line.startsWith("member new")) {
+            whole += " --yes"; // the manual is written for an owner who answers the question
+        }
         return CommandResult.of(Stream.of(whole.split(" "))
                 .map(word -> word.replace(DEFAULT_URL, carrier.client().url().toString()))
                 .map(word -> FILE.matcher(word).matches() ? file(word).toString() : word)

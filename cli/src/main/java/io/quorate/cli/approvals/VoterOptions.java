@@ -4,6 +4,7 @@ import io.quorate.api.rpc.LedgerAnswers.Instance;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.options.ChainOption;
+import io.quorate.cli.options.Confirmation;
 import io.quorate.cli.options.KeyFiles;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.TrustedOption;
@@ -13,11 +14,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
 import io.quorate.node.config.OperatorException;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +22,6 @@ import picocli.CommandLine.Parameters;
 
 /** The options of the commands that sign a statement: the decision, the voter and the key. */
 final class VoterOptions {
-    private static final int MAX_ANSWER_BYTES = 80;
 
     @Parameters(paramLabel = "TOPIC", description = "The request's full topic. Your own member's name may be omitted.")
     private String topic = "";
@@ -33,8 +29,8 @@ final class VoterOptions {
     @Option(names = "--comment", paramLabel = "TEXT", description = "One line that all members can read.")
     private String comment = "";
 
-    @Option(names = "--yes", description = "Do not ask for confirmation.")
-    private boolean yes;
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
 
     @Option(
             names = "--instance",
@@ -71,7 +67,7 @@ final class VoterOptions {
 
     /** Whether the command will ask a person before it signs. */
     boolean asks() {
-        return !yes;
+        return confirmation.asks();
     }
 
     String comment() {
@@ -130,34 +126,6 @@ final class VoterOptions {
     void confirm(String action, Terminal terminal) {
         terminal.messages()
                 .show(action + (comment.isEmpty() ? "" : ", with the comment " + Quoted.whole(comment)) + ".");
-        if (yes) {
-            return;
-        }
-        terminal.err().print("There is no second vote on this request. Continue? [y/N] ");
-        terminal.err().flush();
-        Optional<String> answer = readLine(terminal.in());
-        if (answer.isEmpty()) {
-            terminal.err().println();
-            throw OperatorException.failure(
-                    "there was no answer, so nothing was signed or sent: in a script, pass --yes");
-        }
-        if (!List.of("y", "yes").contains(answer.get().strip().toLowerCase(Locale.ROOT))) {
-            throw OperatorException.failure("not confirmed, so nothing was signed or sent");
-        }
-    }
-
-    private static Optional<String> readLine(InputStream in) {
-        StringBuilder line = new StringBuilder();
-        try {
-            for (int next = in.read(); next != '\n'; next = in.read()) {
-                if (next < 0 || line.length() == MAX_ANSWER_BYTES) {
-                    return Optional.empty();
-                }
-                line.append((char) next);
-            }
-        } catch (IOException e) {
-            throw OperatorException.failure("cannot read the answer: in a script, pass --yes", e);
-        }
-        return Optional.of(line.toString());
+        confirmation.require("There is no second vote on this request. Continue?", terminal);
     }
 }

@@ -201,6 +201,7 @@ public final class MemberCommand {
         if (!request.isSigned()) {
             throw OperatorException.usage(file + " is not signed: see quorate member sign");
         }
+        request.words().forEach(terminal.messages()::show);
         return new RequestSubmission(new GovernanceClient(node.client()), node, terminal).submit(request);
     }
 }

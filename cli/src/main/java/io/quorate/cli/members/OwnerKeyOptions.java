@@ -2,6 +2,7 @@ package io.quorate.cli.members;
 
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.cli.options.Confirmation;
 import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeyFiles;
 import io.quorate.cli.options.SchemeOption;
@@ -15,9 +16,12 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that choose the owner key, and the chain that it may sign for. */
+/** Options that choose the owner key and the chain that it may sign for. Every owner request is signed here. */
 final class OwnerKeyOptions {
-    @Option(names = "--owner-key", paramLabel = "FILE", description = "Sign with this key file of the member's owner.")
+    @Option(
+            names = "--owner-key",
+            paramLabel = "FILE",
+            description = "Show the request, and sign it with this key file of the member's owner.")
     private Optional<Path> file = Optional.empty();
 
     @Option(
@@ -36,6 +40,9 @@ final class OwnerKeyOptions {
     @Mixin
     private final SchemeOption scheme = new SchemeOption();
 
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
     boolean isGiven() {
         if (file.isPresent() && development.get().isPresent()) {
             throw OperatorException.usage(
@@ -50,6 +57,18 @@ final class OwnerKeyOptions {
                 .get()
                 .map(keys -> keys.owner(scheme.scheme()).signer())
                 .orElseGet(() -> KeyFiles.load("--owner-key", file.orElseThrow(), passphraseFile, terminal));
+    }
+
+    /**
+     * Shows a request on standard error, decoded from the bytes that are signed, and signs it once the owner has agreed.
+     * Everybody has the development keys, so there is nobody to ask for those.
+     */
+    RequestFile sign(RequestFile request, Signer owner, Terminal terminal) {
+        request.words().forEach(terminal.messages()::show);
+        if (file.isPresent()) {
+            confirmation.require("Sign this request with the owner key?", terminal);
+        }
+        return request.signedBy(owner);
     }
 
     void checkChain(OwnerRequest request) {

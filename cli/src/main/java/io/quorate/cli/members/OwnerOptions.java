@@ -91,7 +91,7 @@ public final class OwnerOptions {
                     + asking.member().owner());
         }
         return new RequestSubmission(client, node, terminal)
-                .submit(unsigned(asking, LIFETIME_IF_SUBMITTED, actions).signedBy(owner));
+                .submit(key.sign(unsigned(asking, LIFETIME_IF_SUBMITTED, actions), owner, terminal));
     }
 
     private RequestFile unsigned(

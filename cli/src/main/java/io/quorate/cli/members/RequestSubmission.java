@@ -20,7 +20,7 @@ record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal
         if (first.hasApprove()) {
             show(client.proposal(Proposals.id(first.getApprove())), done);
         } else if (!output.printed(done, terminal)) {
-            signed.words().forEach(terminal::show);
+
             terminal.show("final in block " + done.height());
             if (signed.decoded().getActionsList().stream().anyMatch(OwnerAction::hasLeave)) {
                 terminal.show(

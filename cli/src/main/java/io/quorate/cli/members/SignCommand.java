@@ -3,11 +3,7 @@ package io.quorate.cli.members;
 import io.quorate.cli.options.JsonFiles;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -40,9 +36,6 @@ final class SignCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FILE", description = "The new file for the signed request.")
     private Optional<Path> out = Optional.empty();
 
-    @Option(names = "--yes", description = "Sign without asking for confirmation.")
-    private boolean confirmed;
-
     SignCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -55,27 +48,14 @@ final class SignCommand implements Callable<Integer> {
         }
         RequestFile request = RequestFile.read(file);
         key.checkChain(request.decoded());
-        request.words().forEach(terminal::show);
-        if (out.isPresent()) {
+        if (out.isEmpty()) {
+            request.words().forEach(terminal::show);
+        } else {
             Signer owner = key.load(terminal);
-            confirm();
-            JsonFiles.write(out.get(), request.signedBy(owner));
+            JsonFiles.write(out.get(), key.sign(request, owner, terminal));
             terminal.show("signed with the key " + owner.publicKey().address()
                     + ". At any member's node, run: quorate member submit " + out.get());
         }
         return 0;
-    }
-
-    private void confirm() {
-        if (confirmed) {
-            return;
-        }
-        terminal.err().println("Type yes to sign this request:");
-        BufferedReader in = new BufferedReader(new InputStreamReader(terminal.in(), StandardCharsets.UTF_8));
-        Optional<String> answer =
-                FileErrors.explain("cannot read the answer", () -> Optional.ofNullable(in.readLine()));
-        if (answer.map(String::strip).filter("yes"::equals).isEmpty()) {
-            throw OperatorException.failure("nothing was signed: type yes, or pass --yes");
-        }
     }
 }

@@ -88,16 +88,34 @@ class GovernanceCommandsTest {
 
         net.output("member revoke-key " + key + " --member b --out DIR/request.json @a");
         assertThat(net.error("member submit DIR/request.json @a")).contains("is not signed");
-        String sign = "member sign DIR/request.json +b --out DIR/signed.json";
+        String sign = "member sign DIR/request.json --owner-key DIR/owners/b.json --out DIR/signed.json";
         assertThat(net.error(sign)).contains("nothing was signed");
         assertThat(net.error(sign + " --yes --chain local")).contains("which is not local");
         assertThat(directory.resolve("signed.json")).doesNotExist();
-        assertThat(net.output(sign + " --yes --chain DIR/genesis.json")).contains("of member b", "revoke key " + key);
+        assertThat(net.run(sign + " --yes --chain DIR/genesis.json").err())
+                .contains("of member b", "revoke key " + key);
         net.output("member submit DIR/signed.json @a");
 
         assertThat(net.error(write)).contains("KEY_REVOKED");
         assertThat(net.error("member submit DIR/signed.json @a")).contains("WRONG_SEQUENCE");
         assertThat(log.lines()).anyMatch(line -> line.endsWith("operator key " + key + " of member b was revoked"));
+    }
+
+    @Test
+    void anOwnerIsShownTheRequestAndAskedBeforeItIsSigned() {
+        String command = "member set-addresses /dns4/elsewhere.example/tcp/1 --owner-key DIR/owners/c.json @c";
+
+        assertThat(net.error(command))
+                .containsSubsequence(
+                        "of member c", "on chain", "/dns4/elsewhere.example/tcp/1", "[y/N]", "in a script, pass --yes");
+        assertThat(net.error("proposal new --expel b --owner-key DIR/owners/c.json @c"))
+                .containsSubsequence("expel member b", "[y/N]");
+        assertThat(net.output("member show c @c")).doesNotContain("elsewhere");
+
+        assertThat(net.run(command + " --yes --json").err())
+                .contains("/dns4/elsewhere.example/tcp/1")
+                .doesNotContain("[y/N]");
+        assertThat(net.output("member show c @c")).contains("elsewhere");
     }
 
     @Test

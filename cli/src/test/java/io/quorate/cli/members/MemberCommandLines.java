@@ -10,11 +10,14 @@ import java.util.stream.Stream;
 
 /**
  * Runs command lines against a cluster. In a line, DIR is the cluster's directory, {@code @x} calls the node of member x,
- * and {@code +x} signs as its owner.
+ * and {@code +x} signs as its owner without a question.
  */
 record MemberCommandLines(InProcessCluster cluster, Path directory) {
     CommandResult run(String line) {
-        return CommandResult.of(Stream.of(line.split(" ")).map(this::expand).toArray(String[]::new));
+        return CommandResult.of(
+                Stream.of(line.replaceAll(" \\+\\w+", "$0 --yes").split(" "))
+                        .map(this::expand)
+                        .toArray(String[]::new));
     }
 
     private String expand(String word) {

@@ -25,7 +25,7 @@ final class CommandReference {
             new OptionSet("client", "status", "--json|--profile|--rpc.*"),
             new OptionSet("read", "decision show", "--consistency|--min-height"),
             new OptionSet("signing", "vote", "--chain|--key-file|--passphrase-file"),
-            new OptionSet("owner", "member sign", "--chain|--owner-key|--passphrase-file"),
+            new OptionSet("owner", "member sign", "--chain|--owner-key|--passphrase-file|--yes"),
             new OptionSet("request", "validator leave", "--member|--out|--sequence|--valid-for"),
             new OptionSet("signer", "signer resume", "--base-path|--key-name"),
             new OptionSet("secret", "signer run", "--passphrase-file|--pin-file"),

@@ -288,10 +288,13 @@ public final class Main {
 
     /**
      * Makes a text of any origin, even from a malicious node, safe to print: one line, limited length, no control
-     * characters.
+     * characters, and no password of a URL that was typed in the wrong place.
      */
     private static String oneLine(String text) {
-        String line = text.strip().replaceAll("\\s*\\R\\s*", " ").replaceAll("\\p{C}", "?");
+        String line = text.strip()
+                .replaceAll("\\s*\\R\\s*", " ")
+                .replaceAll("\\p{C}", "?")
+                .replaceAll("://\\S{1,1000}@", "://");
         return line.length() <= MAX_MESSAGE ? line : line.substring(0, MAX_MESSAGE) + "...";
     }
 

@@ -36,12 +36,12 @@ public final class RpcConnection {
     /**
      * A node to call.
      *
-     * @param url such as {@code http://127.0.0.1:9944}; a user name or password is dropped
+     * @param url such as {@code http://127.0.0.1:9944}; it must not contain a user name or password
      * @param token supplies the token for {@code Authorization: Bearer}, for each request, so that it can be replaced
      * @param authorities whom to trust for an https URL; empty for the platform's authorities
      */
     public record Node(URI url, Supplier<Optional<String>> token, Optional<Authorities> authorities) {
-        /** @throws IllegalArgumentException if it is not an HTTP URL, or the token has a line break */
+        /** @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break */
         public Node {
             url = uri(url.toString());
             if (token.get()
@@ -51,12 +51,12 @@ public final class RpcConnection {
             }
         }
 
-        /** @throws IllegalArgumentException if it is not an HTTP URL, or the token has a line break */
+        /** @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break */
         public Node(URI url, Optional<String> token) {
             this(url, () -> token, Optional.empty());
         }
 
-        /** @throws IllegalArgumentException if it is not an HTTP URL, or the token has a line break */
+        /** @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break */
         public Node(String url, Optional<String> token) {
             this(uri(url), token);
         }
@@ -152,16 +152,27 @@ public final class RpcConnection {
 
     /** A URL, valid or not, without the parts in which people put secrets: user name, password and query. */
     public static String redacted(String url) {
-        return withoutUser(url).replaceFirst("(?s)\\?.*", "");
+        // A password may contain any character, so a question mark before an @ may be a part of it or begin the query.
+        return url.replaceFirst("(?s)^(\\w+://)?.*\\?.*@.*", "$1...")
+                .replaceFirst("(?s)^(\\w+://)?.*@", "$1")
+                .replaceFirst("(?s)\\?.*", "");
     }
 
-    private static String withoutUser(String url) {
-        return url.replaceFirst("^([^/]*//)?[^/]*@", "$1");
+    /**
+     * Whether a URL, valid or not, seems to contain a user name or password. Every {@code @} counts, because a password
+     * with a slash in it would otherwise pass for a port and a path.
+     */
+    public static boolean hasUser(String url) {
+        return url.contains("@");
     }
 
     private static URI uri(String url) {
+        if (hasUser(url)) {
+            throw new IllegalArgumentException(
+                    "a node's URL must not contain a user name or password: pass a token instead");
+        }
         try {
-            URI uri = new URI(withoutUser(url));
+            URI uri = new URI(url);
             if (uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
                 return uri.getPath().isEmpty() ? uri.resolve("/") : uri;
             }

@@ -82,12 +82,23 @@ class AccessFailuresTest {
     @Test
     void noTextShowsASecret() throws IOException {
         assertThat(failure(answering(401, "unknown: Bearer " + SECRET))).hasMessageEndingWith("Bearer [token]");
-        assertThat(new RpcConnection.Node("https://user:" + SECRET + "@host/?token=" + SECRET, Optional.of(SECRET)))
+        assertThat(new RpcConnection.Node("https://host/?token=" + SECRET, Optional.of(SECRET)))
                 .hasToString("https://host/");
         assertThat(catchThrowableOfType(
                         IllegalArgumentException.class,
                         () -> new RpcConnection.Node("https://user:" + SECRET + "@no host", Optional.empty())))
                 .hasMessageNotContaining(SECRET)
                 .hasNoCause();
+    }
+
+    @Test
+    void aUrlWithAPasswordIsRefused() {
+        for (String password : List.of(SECRET, "1/" + SECRET, SECRET + "?" + SECRET, "1#" + SECRET, "a@" + SECRET)) {
+            String url = "https://user:" + password + "@host";
+            assertThat(catchThrowableOfType(IllegalArgumentException.class, () -> QuorateClient.at(url)))
+                    .hasMessageContaining("pass a token")
+                    .hasMessageNotContaining(SECRET);
+            assertThat(RpcConnection.redacted(url)).doesNotContain(SECRET);
+        }
     }
 }

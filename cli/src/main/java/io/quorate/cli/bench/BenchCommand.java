@@ -211,6 +211,7 @@ public final class BenchCommand implements Callable<Integer> {
         List<String> problems = new ArrayList<>();
         List<NodeAddress> nodes = new ArrayList<>();
         Credentials credentials = access.credentials();
+        Credentials.refusePasswords(rpc);
         for (String url : rpc) {
             try {
                 nodes.add(NodeAddress.parse(url, credentials));

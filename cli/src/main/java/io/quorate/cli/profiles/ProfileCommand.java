@@ -126,6 +126,9 @@ public final class ProfileCommand {
     }
 
     private static String urls(ClientSettings settings) {
+        if (settings.urls().stream().anyMatch(RpcConnection::hasUser)) {
+            return "(not shown: remove the user name and password from the URL)";
+        }
         return settings.urls().stream().map(RpcConnection::redacted).collect(Collectors.joining(","));
     }
 }

@@ -82,7 +82,7 @@ final class ProfileOptions {
 
     private ClientSettings given() {
         Credentials credentials = Credentials.of(tokenFile, caFile, Map.of());
-        urls.forEach(credentials::at);
+        var unused = credentials.at(urls);
         chain.ifPresent(Chains::load);
         Map<ClientSetting, String> values = new EnumMap<>(ClientSetting.class);
         if (!urls.isEmpty()) {

@@ -7,6 +7,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -56,12 +57,36 @@ public final class Credentials {
      * @throws OperatorException if the text is not an HTTP URL
      */
     public RpcConnection.Node at(String url) {
+        refusePasswords(List.of(url));
         try {
             URI parsed = new RpcConnection.Node(url, Optional.empty()).url();
             return new RpcConnection.Node(parsed, token.orElseGet(() -> operatorToken(parsed)), authorities);
         } catch (IllegalArgumentException e) {
             throw OperatorException.usage(
                     "--rpc " + RpcConnection.redacted(url) + ": expected a URL such as " + RpcClient.DEFAULT_URL);
+        }
+    }
+
+    /**
+     * The nodes at the URLs of one {@code --rpc}, with these credentials.
+     *
+     * @throws OperatorException if one is not an HTTP URL
+     */
+    public List<RpcConnection.Node> at(List<String> urls) {
+        // A comma in a password splits its URL, and the error about the first half would show a part of the password.
+        refusePasswords(urls);
+        return urls.stream().map(this::at).toList();
+    }
+
+    /**
+     * Checks that no URL has a user name or password.
+     *
+     * @throws OperatorException if one has; the message repeats no part of any URL
+     */
+    public static void refusePasswords(List<String> urls) {
+        if (urls.stream().anyMatch(RpcConnection::hasUser)) {
+            throw OperatorException.usage(
+                    "--rpc: a URL must not contain a user name or password, because nodes accept only tokens: remove it, and pass a token with --rpc-token-file");
         }
     }
 

@@ -44,8 +44,7 @@ public record RpcClient(RpcConnection connection) {
 
     /** Creates a client that fails over to the next node when one is unreachable or stale. */
     static RpcClient at(List<String> urls, Credentials credentials, Duration timeout) {
-        return new RpcClient(
-                new RpcConnection(urls.stream().map(credentials::at).toList(), timeout));
+        return new RpcClient(new RpcConnection(credentials.at(urls), timeout));
     }
 
     /** A view whose reads have this consistency. */

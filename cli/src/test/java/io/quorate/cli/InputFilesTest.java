@@ -1,8 +1,13 @@
 package io.quorate.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.TokenFile;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -78,5 +83,57 @@ class InputFilesTest {
 
         assertThat(commandResult.err()).contains("@" + file);
         assertThat(commandResult.out()).isEmpty();
+    }
+
+    /** Writes a file that only its owner may read, as an editor does that adds a byte order mark. */
+    private Path saveWithMark(String name, String text, Charset encoding) throws IOException {
+        Path file = Files.writeString(directory.resolve(name), "\uFEFF" + text, encoding);
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void aByteOrderMarkChangesNeitherAChainNorASettingNorASecret() throws IOException {
+        saveWithMark("genesis.json", new String(Chains.bytes("dev"), UTF_8), UTF_8);
+        saveWithMark("node.toml", "chain = \"genesis.json\"\r\n", UTF_8);
+        saveWithMark("seed", "ab".repeat(32) + "\r\n", UTF_8);
+
+        assertThat(run("--config DIR/node.toml --tmp --print-config").out())
+                .contains(Chains.load("dev").chain().toString());
+        assertThat(run("key import --purpose node --base-path DIR --no-passphrase --in DIR/seed")
+                        .err())
+                .isEmpty();
+        assertThat(TokenFile.read(saveWithMark("token", "0123456789abcdef\r\n", UTF_8)))
+                .isEqualTo("0123456789abcdef");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "genesis show DIR/file",
+                "--config DIR/file",
+                "verify x --chain dev --decision a/b --policy DIR/file",
+                "member sign DIR/file",
+                "proposal new --admit DIR/file --stake 1 --alice",
+                "key import --purpose node --base-path DIR --no-passphrase --in DIR/file",
+                "key generate --purpose node --base-path DIR --passphrase-file DIR/file",
+                "key protection import --base-path DIR --chain dev --in DIR/file",
+                "status --rpc-token-file DIR/file",
+                "status --rpc-ca-file DIR/file"
+            })
+    void aFileInUtf16IsRefusedInPlainWords(String words) throws IOException {
+        Path file = saveWithMark("file", "{}", UTF_16LE);
+
+        assertThat(run(words).err()).contains(file.toString(), "it is encoded in UTF-16: save it as UTF-8");
+    }
+
+    /** All verifiers must accept the same files. */
+    @Test
+    void aReceiptWithAByteOrderMarkIsRefusedInPlainWords() throws IOException {
+        saveWithMark("receipt.json", "{}", UTF_8);
+
+        CommandResult result = run("verify DIR/receipt.json --chain dev");
+
+        assertThat(result.out() + result.err())
+                .contains("it begins with a byte order mark: save it as UTF-8 without one");
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ public final class Authorities {
      * @throws IOException if the file cannot be read or holds no certificate
      */
     public static Authorities read(Path file) throws IOException {
-        byte[] pem = SmallFile.read(file, MAX_BYTES);
+        byte[] pem = TextFile.read(file, MAX_BYTES);
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);

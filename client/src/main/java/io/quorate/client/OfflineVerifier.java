@@ -4,6 +4,7 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
@@ -52,7 +53,7 @@ public final class OfflineVerifier {
      * @param pin a trusted block that the proven history must contain
      */
     public Outcome verify(byte[] bytes, Optional<Pin> pin) {
-        if (!isJson(bytes)) {
+        if (!isJson(bytes) && !TextFile.hasMark(bytes)) {
             return verifier.verify(bytes, pin);
         }
         Receipt receipt;

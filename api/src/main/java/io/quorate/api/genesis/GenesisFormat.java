@@ -6,7 +6,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.modules.Ledger;
 import io.quorate.protocol.types.ChainId;
@@ -32,7 +32,7 @@ public final class GenesisFormat {
      * @throws GenesisException if the file is invalid, with all problems
      */
     public static Genesis read(Path file) throws IOException {
-        return parse(SmallFile.read(file, MAX_BYTES), "genesis file " + file);
+        return parse(TextFile.read(file, MAX_BYTES), "genesis file " + file);
     }
 
     /**

@@ -3,7 +3,7 @@ package io.quorate.api.genesis;
 import io.quorate.api.json.Json;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ public final class MemberFileFormat {
      * @throws GenesisException if it is malformed
      */
     public static MemberFile read(Path file) throws IOException {
-        return parse(SmallFile.read(file, MAX_BYTES), "member file " + file);
+        return parse(TextFile.read(file, MAX_BYTES), "member file " + file);
     }
 
     /**

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.QuotedName;
 import io.quorate.api.text.Syntax;
+import io.quorate.crypto.file.TextFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class Json {
      * @throws IllegalArgumentException with the position, if it is malformed or has a key twice
      */
     public static JsonNode read(byte[] document) {
+        TextFile.requireNoMark(document);
         try {
             return UntrustedJson.read(Lazy.MAPPER, document);
         } catch (JsonProcessingException e) {

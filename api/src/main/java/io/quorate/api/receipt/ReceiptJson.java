@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.UntrustedJson;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
@@ -80,6 +81,7 @@ public final class ReceiptJson {
         if (bytes.length > MAX_BYTES) {
             throw new IllegalArgumentException("larger than " + MAX_BYTES + " bytes");
         }
+        TextFile.requireNoMark(bytes);
         JsonNode json = parse(bytes);
         Receipt receipt = of(json);
         // Otherwise a member that the checks ignore could tell a reader of the file something else.

@@ -4,7 +4,7 @@ import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.keystore.KeyDescription;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
@@ -274,7 +274,7 @@ record ProtectionCommand(Terminal terminal) {
 
     private static ProtectionFile read(Path file) {
         try {
-            return ProtectionFile.parse(SmallFile.read(file, MAX_BYTES));
+            return ProtectionFile.parse(TextFile.read(file, MAX_BYTES));
         } catch (IOException e) {
             throw OperatorException.failure("cannot read " + file + ": " + FileErrors.reason(e), e);
         } catch (IllegalArgumentException e) {

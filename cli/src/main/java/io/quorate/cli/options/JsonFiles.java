@@ -2,7 +2,7 @@ package io.quorate.cli.options;
 
 import io.quorate.api.json.Json;
 import io.quorate.cli.terminal.CliJson;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ public final class JsonFiles {
 
     /** Reads a file strictly. For an error, {@code kind} says what it should be, with its article. */
     public static <T extends Record> T read(Path file, Class<T> type, String kind) {
-        byte[] content = FileErrors.explain("cannot read " + file, () -> SmallFile.read(file, MAX_BYTES));
+        byte[] content = FileErrors.explain("cannot read " + file, () -> TextFile.read(file, MAX_BYTES));
         return OperatorException.check(file + " is not " + kind + ": ", () -> Json.parse(Json.read(content), type));
     }
 

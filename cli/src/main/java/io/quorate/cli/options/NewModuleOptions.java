@@ -10,7 +10,7 @@ import io.quorate.api.text.Nearest;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.modules.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
@@ -119,7 +119,7 @@ public final class NewModuleOptions {
         byte[] json = text.startsWith("@")
                 ? FileErrors.explain(
                         "cannot read " + text.substring(1),
-                        () -> SmallFile.read(Path.of(text.substring(1)), MAX_SETTINGS_BYTES))
+                        () -> TextFile.read(Path.of(text.substring(1)), MAX_SETTINGS_BYTES))
                 : text.getBytes(StandardCharsets.UTF_8);
         Message parsed = OperatorException.check(
                 "--module-settings " + schema.name() + ": ", () -> ProtoJson.parseSettings(schema, Json.read(json)));

@@ -2,7 +2,7 @@ package io.quorate.cli.options;
 
 import io.quorate.client.Policy;
 import io.quorate.client.PolicyVerifier;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Pin;
@@ -60,7 +60,7 @@ public final class PolicyOption {
 
     private static byte[] bytes(String option, Path path) {
         try {
-            return SmallFile.read(path, Policy.MAX_BYTES);
+            return TextFile.read(path, Policy.MAX_BYTES);
         } catch (IOException e) {
             throw OperatorException.usage(option + ": cannot read " + path + ": " + FileErrors.reason(e));
         }

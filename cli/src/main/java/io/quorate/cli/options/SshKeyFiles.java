@@ -1,6 +1,6 @@
 package io.quorate.cli.options;
 
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
@@ -23,7 +23,7 @@ public final class SshKeyFiles {
     public static SshPublicKey read(String option, Path file) {
         String text;
         try {
-            text = new String(SmallFile.read(file, MAX_BYTES), StandardCharsets.UTF_8);
+            text = new String(TextFile.read(file, MAX_BYTES), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw OperatorException.usage(option + ": cannot read " + file + ": " + FileErrors.reason(e));
         }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.Syntax;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
@@ -94,7 +94,7 @@ final class ProfileFile {
 
     private JsonNode tree() {
         try {
-            return new TomlMapper().readTree(SmallFile.read(path, MAX_BYTES));
+            return new TomlMapper().readTree(TextFile.read(path, MAX_BYTES));
         } catch (JsonProcessingException e) {
             throw OperatorException.usage(path + " is not valid TOML: " + Syntax.problem(e));
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.terminal;
 
 import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -39,9 +40,11 @@ public record Terminal(
         }
     }
 
-    /** Reads a file of at most {@code limit} bytes; {@code -} is standard input. */
+    /** Reads a text file of at most {@code limit} bytes; {@code -} is standard input. */
     public byte[] read(String file, int limit) throws IOException {
-        return file.equals("-") ? SmallFile.read(in, "standard input", limit) : SmallFile.read(Path.of(file), limit);
+        return file.equals("-")
+                ? TextFile.content(SmallFile.read(in, "standard input", limit), "standard input")
+                : TextFile.read(Path.of(file), limit);
     }
 
     /** A view that prints to standard error, for what accompanies a result. */

@@ -1,6 +1,6 @@
 package io.quorate.crypto.keystore;
 
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -41,7 +41,7 @@ public final class PrivateFile {
     }
 
     /**
-     * Reads a file.
+     * Reads a {@linkplain TextFile text file}.
      *
      * @throws FileSystemException with a reason in words, if other users may access it or it has more than {@code
      *     limit} bytes
@@ -56,7 +56,7 @@ public final class PrivateFile {
                                     ? ", and give a pod fsGroupChangePolicy: OnRootMismatch"
                                     : ", or mount it with mode 0400"));
         }
-        return SmallFile.read(file, limit);
+        return TextFile.read(file, limit);
     }
 
     /**

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.Syntax;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.network.memory.MachineMemory;
 import io.quorate.network.memory.MemoryBudget;
 import java.io.IOException;
@@ -103,7 +103,7 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
 
     private static JsonNode tomlTree(Path file, String namedBy) {
         try {
-            return new TomlMapper().readTree(SmallFile.read(file, MAX_BYTES));
+            return new TomlMapper().readTree(TextFile.read(file, MAX_BYTES));
         } catch (NoSuchFileException e) {
             throw OperatorException.usage("there is no configuration file " + file + ": check " + namedBy);
         } catch (JsonProcessingException e) {

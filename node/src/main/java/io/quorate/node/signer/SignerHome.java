@@ -2,7 +2,7 @@ package io.quorate.node.signer;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.keystore.KeyDescription;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
@@ -149,7 +149,7 @@ public final class SignerHome {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        byte[] content = FileErrors.explain("cannot read " + file, () -> SmallFile.read(file, MAX_FILE_BYTES));
+        byte[] content = FileErrors.explain("cannot read " + file, () -> TextFile.read(file, MAX_FILE_BYTES));
         return Optional.of(OperatorException.check(
                 "restore " + file + " from a backup: ", () -> Json.parse(Json.read(content), TokenKey.class)));
     }

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.access;
 
 import io.netty.handler.ssl.SslContext;
-import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.network.http.ServerCertificate;
 import io.quorate.network.http.TlsPaths;
@@ -61,7 +61,7 @@ public final class TlsFiles implements AutoCloseable {
         Reading() {
             try {
                 chain = text(
-                        "--rpc-tls-cert " + files.certificate(), () -> SmallFile.read(files.certificate(), MAX_BYTES));
+                        "--rpc-tls-cert " + files.certificate(), () -> TextFile.read(files.certificate(), MAX_BYTES));
                 // Checked first, or the advice would be to hide a file that holds no secret.
                 if (isOneFile() && !chain.contains("PRIVATE KEY")) {
                     throw OperatorException.failure("--rpc-tls-cert " + files.certificate()

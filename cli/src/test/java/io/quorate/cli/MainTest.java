@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.node.config.NodeConfig;
@@ -193,7 +194,7 @@ class MainTest {
 
         assertThat(exported.out())
                 .doesNotContain(Files.readString(Path.of(seed)).strip());
-        assertThat(reloadConfig).isEqualTo(made);
+        assertThat(reloadConfig).isEqualTo(((ObjectNode) made).put("file", second + "/keystore/node.json"));
         assertThat(run("key", "list", "--base-path", second).out())
                 .contains("node")
                 .contains("(not encrypted)");
@@ -269,5 +270,13 @@ class MainTest {
             assertThat(result.err()).hasLineCount(1).contains(advice);
             assertThat(result.status()).isEqualTo(1);
         });
+    }
+
+    @Test
+    void keyGenerateNamesTheFileThatItWrote() {
+        CommandResult result =
+                run("key", "generate", "--purpose", "instance", "--base-path", directory.toString(), "--no-passphrase");
+
+        assertThat(result.out()).contains("file: " + directory.resolve("keystore/instance.json"));
     }
 }

@@ -165,18 +165,19 @@ public final class KeyCommand {
         try (KeystorePassphrase keystorePassphrase = keystore.passphrase(terminal, true)) {
             keystore.keystore().store(name, entry, keystorePassphrase.passphrase());
         }
-        show(name, entry.purpose(), entry.publicKey(), json);
+        show(name, entry.purpose(), entry.publicKey(), keystore.keystore().path(name), json);
         return 0;
     }
 
-    private void show(String name, KeyPurpose purpose, PublicKey key, boolean json) {
+    private void show(String name, KeyPurpose purpose, PublicKey key, Path file, boolean json) {
         if (json) {
-            terminal.print(CliJson.pretty(describe(name, purpose, key)));
+            terminal.print(CliJson.pretty(describe(name, purpose, key).put("file", file.toString())));
         } else {
             terminal.print(purpose.id() + " key " + name + ": " + onChain(purpose, key));
             if (purpose == KeyPurpose.NODE) {
                 terminal.print("peer id: " + PeerIds.of(key));
             }
+            terminal.print("file: " + file);
         }
     }
 

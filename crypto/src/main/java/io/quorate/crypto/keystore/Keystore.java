@@ -163,7 +163,8 @@ public final class Keystore {
         }
     }
 
-    private Path path(String name) {
+    /** The file of the key with this name, whether or not it exists. */
+    public Path path(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new KeystoreException("a key's name has 1 to 64 of the characters A-Z a-z 0-9 . _ -");
         }

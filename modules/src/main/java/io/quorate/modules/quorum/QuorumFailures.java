@@ -18,7 +18,7 @@ public final class QuorumFailures {
     public static final FailureReason FOREIGN_TOPIC = ALL.add(
             "NOT_OWNER",
             2,
-            "the sender may not write this topic: use MEMBER/NAME in its own namespace and, for an instance key, under its prefixes");
+            "the sender may not write this topic: use MEMBER/NAME in its own namespace and, for an instance key, under its prefixes, which quorate member show lists");
     public static final FailureReason INSTANCE_REVOKED = ALL.add("NOT_OWNER", 3, "the key of instance {} is revoked");
     public static final FailureReason OTHER_SIGNER = ALL.add(
             "NOT_OWNER", 4, "the signature is by the key {}, but the key of instance {} is {}: sign with that one");

@@ -11,7 +11,7 @@ public final class KvFailures {
     public static final FailureReason FOREIGN_KEY = ALL.add(
             "NOT_OWNER",
             0,
-            "the sender may not write this key: use MEMBER/NAME in its own namespace and, for an instance key, under its prefixes");
+            "the sender may not write this key: use MEMBER/NAME in its own namespace and, for an instance key, under its prefixes, which quorate member show lists");
     public static final FailureReason NO_SUCH_KEY = ALL.add("NO_SUCH_KEY", 0, "the key has no value");
     public static final FailureReason OTHER_VALUE =
             ALL.add("VALUE_MISMATCH", 0, "the key has another value than expected");

@@ -279,4 +279,20 @@ class MainTest {
 
         assertThat(result.out()).contains("file: " + directory.resolve("keystore/instance.json"));
     }
+
+    @Test
+    void wrongSettingsAndAMissingGenesisFileAreNamedTogether() {
+        CommandResult result = run("--chain", "missing.json", "--port", "many", "--rpc-external");
+
+        assertThat(result.err()).hasLineCount(1).contains("3 problems", "missing.json", "many", "needs TLS");
+        assertThat(result.status()).isEqualTo(2);
+    }
+
+    @Test
+    void aWrongSettingDoesNotHideAMissingKey() {
+        CommandResult result =
+                run("--chain", "local", "--validator", "--rpc-external", "--base-path", directory.toString());
+
+        assertThat(result.err()).contains("needs TLS", "no consensus key");
+    }
 }

@@ -2,11 +2,13 @@ package io.quorate.cli.node;
 
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.Problems;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
+import io.quorate.node.daemon.StartChecks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +103,10 @@ public final class NodeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Map<String, String> options = options();
-        Settings settings = Settings.of(config, terminal.environment(), options);
+        Problems problems = new Problems();
+        Settings settings = Settings.read(config, terminal.environment(), options, problems);
         effective = Optional.of(settings);
-        NodeConfig node = NodeConfig.of(settings, terminal.environment());
+        NodeConfig node = checked(settings, problems);
         if (printConfig) {
             terminal.out().print(settings.toToml());
             terminal.print("# In effect: " + node.identity().name() + " on chain "
@@ -115,8 +118,20 @@ public final class NodeCommand implements Callable<Integer> {
             ParentWatch.start(terminal.in());
         }
         Logging.configure(node.log());
-        runner.run(node, () -> NodeKeys.load(node, terminal.environment()), () -> reloadConfig(options));
+        runner.run(node, KeySource.of(node, terminal.environment()), () -> reloadConfig(options));
         return 0;
+    }
+
+    /** Returns the configuration, or refuses the start with all problems that can be found. */
+    private NodeConfig checked(Settings settings, Problems problems) {
+        // After a misspelt setting, the files and ports that would be examined may not be the ones that were meant.
+        boolean understood = problems.isEmpty();
+        Optional<NodeConfig> node = NodeConfig.draft(settings, terminal.environment(), problems);
+        if (!problems.isEmpty() && understood && !printConfig) {
+            node.ifPresent(draft -> StartChecks.run(draft, KeySource.of(draft, terminal.environment()), problems));
+        }
+        problems.requireNone();
+        return node.orElseThrow();
     }
 
     /** The end of the message of a failure of this command, which says where the settings that it is about came from. */

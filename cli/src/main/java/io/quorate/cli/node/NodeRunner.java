@@ -1,7 +1,7 @@
 package io.quorate.cli.node;
 
+import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.NodeKeys;
 import java.util.function.Supplier;
 
 /** Runs a node until it stops. */
@@ -14,5 +14,5 @@ public interface NodeRunner {
      * @param reloadConfig reads the settings again and applies the log levels
      * @throws io.quorate.node.config.OperatorException if the node cannot start
      */
-    void run(NodeConfig config, Supplier<NodeKeys> keys, Supplier<NodeConfig> reloadConfig) throws InterruptedException;
+    void run(NodeConfig config, KeySource keys, Supplier<NodeConfig> reloadConfig) throws InterruptedException;
 }

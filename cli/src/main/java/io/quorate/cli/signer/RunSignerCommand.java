@@ -6,20 +6,22 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.config.LogConfig;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.Problems;
 import io.quorate.node.daemon.LogQueue;
 import io.quorate.node.daemon.Signals;
 import io.quorate.node.signer.SignerHome;
 import io.quorate.node.signer.SignerServer;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,20 +80,29 @@ final class RunSignerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Set<PeerId> pinned = nodes.stream()
-                .map(text -> OperatorException.check("--node " + text + ": ", () -> PeerIds.parse(text)))
-                .collect(Collectors.toSet());
-        InetSocketAddress listen = socket("--port", address, port);
-        InetSocketAddress http = socket(
+        Problems problems = new Problems();
+        Set<PeerId> pinned = new HashSet<>();
+        for (String text : nodes) {
+            problems.check(
+                    () -> pinned.add(OperatorException.check("--node " + text + ": ", () -> PeerIds.parse(text))));
+        }
+        Optional<InetSocketAddress> listen = problems.attempt(() -> socket("--port", address, port));
+        Optional<InetSocketAddress> http = problems.attempt(() -> socket(
                 "--prometheus-port",
                 httpExternal ? Optional.empty() : Optional.of(InetAddress.getLoopbackAddress()),
-                httpPort);
-        SignerHome home = secrets.open(signer, terminal);
+                httpPort));
+        Optional<ChainId> chain = problems.attempt(signer::chain);
+        Optional<SignerHome> home = problems.attempt(() -> secrets.open(signer, terminal));
+        if (!problems.isEmpty() && listen.isPresent() && http.isPresent()) {
+            SignerServer.checkPorts(listen.get(), http.get(), problems);
+        }
+        problems.requireNone();
         if (exitWithParent) {
             ParentWatch.start(terminal.in());
         }
         Logging.configure(new LogConfig("info", new TreeMap<>(), format));
-        try (SignerServer server = SignerServer.start(home, signer.chain(), pinned, listen, http)) {
+        try (SignerServer server = SignerServer.start(
+                home.orElseThrow(), chain.orElseThrow(), pinned, listen.orElseThrow(), http.orElseThrow())) {
             CompletableFuture<Boolean> stop = new CompletableFuture<>();
             Signals.on("TERM", () -> stop.complete(true));
             Signals.on("INT", () -> stop.complete(true));

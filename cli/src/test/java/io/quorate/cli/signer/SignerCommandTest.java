@@ -20,6 +20,7 @@ import io.quorate.protocol.types.ChainId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -110,5 +111,23 @@ class SignerCommandTest {
         assertThat(CommandResult.of("--chain", "local4", "--tmp", "--signer", "/ip4/127.0.0.1/tcp/30444")
                         .err())
                 .contains("add /p2p/PEER_ID", "add --validator");
+    }
+
+    @Test
+    void aRefusedStartNamesAllProblems() throws IOException {
+        assertThat(signer("run --node nobody --port 70000 --passphrase-file missing")
+                        .err())
+                .hasLineCount(1)
+                .contains("3 problems", "--node nobody", "--port", "passphrase file missing");
+
+        signer("new-key --key-name second");
+        Files.delete(directory.resolve("keys/first/keystore/consensus.json"));
+        Files.writeString(directory.resolve("keys/second/journal/current"), "damaged");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String run = "run --listen-addr 127.0.0.1 --prometheus-port 0 --port " + taken.getLocalPort() + " --node "
+                    + new SignerHome(directory).peerId();
+
+            assertThat(signer(run).err()).contains("3 problems", "holds no key", "signing journal", "is in use");
+        }
     }
 }

@@ -196,9 +196,20 @@ public record NodeConfig(
      * @throws OperatorException with all errors
      */
     public static NodeConfig of(Settings settings, Map<String, String> environment) {
-        List<String> problems = new ArrayList<>();
-        Genesis genesis = Chains.load(settings.get(Setting.CHAIN));
-        Identity identity = identity(settings, genesis, () -> standardPath(genesis, environment), problems);
+        Problems problems = new Problems();
+        Optional<NodeConfig> config = draft(settings, environment, problems);
+        problems.requireNone();
+        return config.orElseThrow();
+    }
+
+    /**
+     * Like {@link #of}, but adds the errors to {@code problems}. If there are any, no node may run with the result, which
+     * only serves to look for further problems. It is empty if the chain or the base path is unknown.
+     */
+    public static Optional<NodeConfig> draft(Settings settings, Map<String, String> environment, Problems problems) {
+        Optional<Genesis> genesis = problems.attempt(() -> Chains.load(settings.get(Setting.CHAIN)));
+        Identity identity =
+                identity(settings, genesis, () -> standardPath(genesis.orElseThrow(), environment), problems);
         Network network = new Network(
                 new InetSocketAddress(listenAddress(settings, identity), settings.get(Setting.PORT)),
                 settings.get(Setting.PUBLIC_ADDR),
@@ -221,7 +232,8 @@ public record NodeConfig(
         }
         Voting voting = new Voting(
                 // consensus.md, Persist before send: the default is on, except for development chains
-                settings.find(Setting.DOPPELGANGER_CHECK).orElse(!genesis.development()),
+                settings.find(Setting.DOPPELGANGER_CHECK)
+                        .orElse(genesis.filter(Genesis::development).isEmpty()),
                 settings.find(Setting.HALT_HEIGHT).map(Height::new),
                 signer(settings, identity, problems));
         Rpc rpc = new Rpc(
@@ -245,12 +257,10 @@ public record NodeConfig(
         checkAddresses(settings, Setting.BOOTNODES, true, problems);
         checkAddresses(settings, Setting.RESERVED_NODES, true, problems);
         LogConfig log = log(settings, problems);
-        Storage storage = storage(settings, genesis, identity, environment);
-        if (!problems.isEmpty()) {
-            throw OperatorException.usage(problems);
-        }
-        return new NodeConfig(
-                genesis,
+        Optional<Storage> place =
+                genesis.flatMap(chain -> problems.attempt(() -> storage(settings, chain, identity, environment)));
+        return place.map(storage -> new NodeConfig(
+                genesis.orElseThrow(),
                 settings.get(Setting.MODULE).stream().map(Path::of).toList(),
                 identity,
                 storage,
@@ -259,11 +269,11 @@ public record NodeConfig(
                 rpc,
                 metrics,
                 log,
-                settings.get(Setting.MEMORY));
+                settings.get(Setting.MEMORY)));
     }
 
     private static Identity identity(
-            Settings settings, Genesis genesis, Supplier<Path> standardPath, List<String> problems) {
+            Settings settings, Optional<Genesis> genesis, Supplier<Path> standardPath, Problems problems) {
         Optional<DevelopmentKeys> keys = settings.find(Setting.DEVELOPMENT_KEY).flatMap(DevelopmentKeys::byName);
         boolean validator = settings.get(Setting.VALIDATOR);
         // The chain "dev" has one validator, alice: unless told otherwise, a node on that chain is alice and votes.
@@ -275,9 +285,9 @@ public record NodeConfig(
             validator |= byDefault && keys.equals(Optional.of(DevelopmentKeys.ALICE));
         }
         // validators.md, Keys
-        if (keys.isPresent() && !genesis.development()) {
+        if (keys.isPresent() && genesis.isPresent() && !genesis.get().development()) {
             problems.add(settings.origin(Setting.DEVELOPMENT_KEY) + ": these keys are public, and the chain "
-                    + genesis.name() + " is not marked as a development chain: use keys of your own"
+                    + genesis.get().name() + " is not marked as a development chain: use keys of your own"
                     + " (quorate key generate)");
         }
         String name =
@@ -286,8 +296,9 @@ public record NodeConfig(
             problems.add(settings.origin(Setting.NAME) + ": a name has at most 64 characters");
         }
         List<PublicKey> owners = new ArrayList<>(owners(settings, problems));
-        keys.ifPresent(known ->
-                owners.add(known.owner(Chains.votes(genesis)).publicKey().address()));
+        if (keys.isPresent() && genesis.isPresent()) {
+            owners.add(keys.get().owner(Chains.votes(genesis.get())).publicKey().address());
+        }
         return new Identity(name, keys, validator, settings.find(Setting.PASSPHRASE_FILE), List.copyOf(owners));
     }
 
@@ -298,7 +309,7 @@ public record NodeConfig(
                 .orElseGet(() -> SettingTypes.ADDRESS.reader().apply(byDefault));
     }
 
-    private static Optional<Multiaddr> signer(Settings settings, Identity identity, List<String> problems) {
+    private static Optional<Multiaddr> signer(Settings settings, Identity identity, Problems problems) {
         try {
             Optional<Multiaddr> signer = settings.find(Setting.SIGNER).map(Multiaddr::parse);
             if (signer.filter(address -> address.peer().isEmpty()).isPresent()) {
@@ -316,7 +327,7 @@ public record NodeConfig(
         }
     }
 
-    private static List<PublicKey> owners(Settings settings, List<String> problems) {
+    private static List<PublicKey> owners(Settings settings, Problems problems) {
         List<PublicKey> owners = new ArrayList<>();
         for (String text : settings.get(Setting.OWNER)) {
             if (OWNER_ADDRESS.matcher(text).matches()) {
@@ -342,7 +353,7 @@ public record NodeConfig(
     }
 
     /** rpc-access.md, TLS: RPC beyond loopback needs TLS, or the word that a proxy provides it. */
-    private static Optional<TlsPaths> tls(Settings settings, List<String> problems) {
+    private static Optional<TlsPaths> tls(Settings settings, Problems problems) {
         Optional<Path> certificate = settings.find(Setting.RPC_TLS_CERT);
         Optional<Path> key = settings.find(Setting.RPC_TLS_KEY);
         if (certificate.isEmpty() && key.isPresent()) {
@@ -357,7 +368,7 @@ public record NodeConfig(
         return certificate.map(chain -> new TlsPaths(chain, key.orElse(chain)));
     }
 
-    private static void checkPorts(Settings settings, List<String> problems) {
+    private static void checkPorts(Settings settings, Problems problems) {
         List<Setting<Integer>> ports = new ArrayList<>(List.of(Setting.PORT, Setting.RPC_PORT));
         if (settings.isGiven(Setting.PROMETHEUS_PORT)) {
             ports.add(Setting.PROMETHEUS_PORT); // otherwise the metrics server finds a free port itself
@@ -374,7 +385,7 @@ public record NodeConfig(
     }
 
     private static void checkAddresses(
-            Settings settings, Setting<List<String>> setting, boolean needPeer, List<String> problems) {
+            Settings settings, Setting<List<String>> setting, boolean needPeer, Problems problems) {
         for (String text : settings.get(setting)) {
             try {
                 if (Multiaddr.parse(text).peer().isEmpty() && needPeer) {
@@ -387,7 +398,7 @@ public record NodeConfig(
         }
     }
 
-    private static LogConfig log(Settings settings, List<String> problems) {
+    private static LogConfig log(Settings settings, Problems problems) {
         String level = "info";
         SortedMap<String, String> targets = new TreeMap<>();
         for (String item : settings.get(Setting.LOG)) {

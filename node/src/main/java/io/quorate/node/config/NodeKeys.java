@@ -10,6 +10,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -44,13 +45,7 @@ public record NodeKeys(
      * @throws io.quorate.crypto.keystore.KeystoreException if one can't be read
      */
     public static NodeKeys load(NodeConfig config, Map<String, String> environment) {
-        Optional<Passphrase> passphrase =
-                PassphraseSource.read(config.identity().passphraseFile(), environment);
-        if (passphrase.isEmpty() && !config.genesis().development()) {
-            throw OperatorException.failure("the keystore needs a passphrase on chain "
-                    + config.genesis().name() + ", which is not for development: give --passphrase-file or set "
-                    + PassphraseSource.VARIABLE);
-        }
+        Optional<Passphrase> passphrase = passphrase(config, environment);
         Path basePath = config.storage().basePath();
         Keystore keystore = Keystore.openLazily(directory(basePath));
         SignatureScheme votes = Chains.votes(config.genesis());
@@ -63,15 +58,8 @@ public record NodeKeys(
         }
         Optional<KeyEntry> storedNode = load(keystore, KeyPurpose.NODE, passphrase);
         ConsensusKeyring consensus = ConsensusKeyring.fixed(Optional.empty());
-        // With a signer, a local key is needed only until the validator has rotated away from it.
-        if (config.identity().validator()
-                && (config.voting().signer().isEmpty()
-                        || keystore.describe(KeyPurpose.CONSENSUS.id()).isPresent())) {
-            KeyEntry key = load(keystore, KeyPurpose.CONSENSUS, passphrase)
-                    .orElseThrow(() -> OperatorException.failure("there is no consensus key in " + directory(basePath)
-                            + ": check --base-path, or restore the key from a backup; only a new validator creates one, with"
-                            + " quorate key generate --purpose consensus"
-                            + schemeOption(config.genesis()) + " --base-path " + basePath));
+        if (votesLocally(config, keystore)) {
+            KeyEntry key = load(keystore, KeyPurpose.CONSENSUS, passphrase).orElseThrow(() -> noConsensusKey(config));
 
             if (!votes.members().contains(key.scheme())) {
                 throw OperatorException.failure(
@@ -102,6 +90,54 @@ public record NodeKeys(
         KeyEntry node =
                 storedNode.orElseGet(() -> keystore.loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, passphrase));
         return new NodeKeys(node, consensus, operator, keystore, passphrase);
+    }
+
+    /** Adds the problems with the passphrase and the stored keys, and writes nothing. */
+    static void check(NodeConfig config, Map<String, String> environment, Problems problems) {
+        Optional<Optional<Passphrase>> passphrase = problems.attempt(() -> passphrase(config, environment));
+        if (config.identity().development().isPresent()) {
+            return;
+        }
+        Keystore keystore = Keystore.openLazily(directory(config.storage().basePath()));
+        // One check for all keys, because a wrong passphrase is only one problem.
+        passphrase.ifPresent(secret -> problems.check(() -> {
+            load(keystore, KeyPurpose.NODE, secret);
+            if (votesLocally(config, keystore)) {
+                load(keystore, KeyPurpose.CONSENSUS, secret);
+            }
+            load(keystore, KeyPurpose.OPERATOR, secret);
+        }));
+        problems.check(() -> {
+            if (votesLocally(config, keystore) && Files.notExists(keystore.path(KeyPurpose.CONSENSUS.id()))) {
+                throw noConsensusKey(config);
+            }
+        });
+    }
+
+    private static Optional<Passphrase> passphrase(NodeConfig config, Map<String, String> environment) {
+        Optional<Passphrase> passphrase =
+                PassphraseSource.read(config.identity().passphraseFile(), environment);
+        if (passphrase.isEmpty() && !config.genesis().development()) {
+            throw OperatorException.failure("the keystore needs a passphrase on chain "
+                    + config.genesis().name() + ", which is not for development: give --passphrase-file or set "
+                    + PassphraseSource.VARIABLE);
+        }
+        return passphrase;
+    }
+
+    /** With a signer, a local key is needed only until the validator has rotated away from it. */
+    private static boolean votesLocally(NodeConfig config, Keystore keystore) {
+        return config.identity().validator()
+                && (config.voting().signer().isEmpty()
+                        || keystore.describe(KeyPurpose.CONSENSUS.id()).isPresent());
+    }
+
+    private static OperatorException noConsensusKey(NodeConfig config) {
+        Path basePath = config.storage().basePath();
+        return OperatorException.failure("there is no consensus key in " + directory(basePath)
+                + ": check --base-path, or restore the key from a backup; only a new validator creates one, with"
+                + " quorate key generate --purpose consensus"
+                + schemeOption(config.genesis()) + " --base-path " + basePath);
     }
 
     /** The option that names the chain's scheme, if that is not the default. */

@@ -43,7 +43,20 @@ public final class Settings {
      * @throws OperatorException with all errors
      */
     public static Settings of(Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
-        return merge(layers(config, environment, options));
+        Problems problems = new Problems();
+        Settings settings = read(config, environment, options, problems);
+        problems.requireNone();
+        return settings;
+    }
+
+    /**
+     * Like {@link #of}, but adds the errors to {@code problems}. A setting whose value is wrong keeps its default.
+     *
+     * @throws OperatorException if the file cannot be read or parsed
+     */
+    public static Settings read(
+            Optional<Path> config, Map<String, String> environment, Map<String, String> options, Problems problems) {
+        return merge(layers(config, environment, options), problems);
     }
 
     /**
@@ -74,11 +87,10 @@ public final class Settings {
         return layers;
     }
 
-    private static Settings merge(List<SettingsLayer> layers) {
-        List<String> problems = new ArrayList<>();
+    private static Settings merge(List<SettingsLayer> layers, Problems problems) {
         Map<String, SettingsLayer.Entry> entries = new TreeMap<>();
         for (SettingsLayer settingsLayer : layers) {
-            problems.addAll(settingsLayer.problems());
+            settingsLayer.problems().forEach(problems::add);
             chooseBasePath(settingsLayer, entries, problems);
             entries.putAll(settingsLayer.entries());
         }
@@ -89,11 +101,10 @@ public final class Settings {
                     values.put(setting.name(), Resolved.of(setting, entry));
                 } catch (IllegalArgumentException e) {
                     problems.add(entry.origin() + ": \"" + Nearest.shortened(entry.text()) + "\" " + e.getMessage());
+                    Optional.ofNullable(layers.get(0).entries().get(setting.name()))
+                            .ifPresent(byDefault -> values.put(setting.name(), Resolved.of(setting, byDefault)));
                 }
             });
-        }
-        if (!problems.isEmpty()) {
-            throw OperatorException.usage(problems);
         }
         return new Settings(values, new SettingOrigins(layers));
     }
@@ -103,7 +114,7 @@ public final class Settings {
      * wins.
      */
     private static void chooseBasePath(
-            SettingsLayer settingsLayer, Map<String, SettingsLayer.Entry> below, List<String> problems) {
+            SettingsLayer settingsLayer, Map<String, SettingsLayer.Entry> below, Problems problems) {
         Optional<SettingsLayer.Entry> path =
                 Optional.ofNullable(settingsLayer.entries().get(Setting.BASE_PATH.name()));
         Optional<SettingsLayer.Entry> tmp = Optional.ofNullable(
@@ -142,7 +153,8 @@ public final class Settings {
     }
 
     boolean isGiven(Setting<?> setting) {
-        return !origin(setting).equals(SettingsLayer.DEFAULT) && !origin(setting).equals("not set");
+        return !origin(setting).equals(SettingsLayer.DEFAULT)
+                && !origin(setting).equals("not set");
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.quorate.node.daemon;
 
+import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.runtime.Node;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class Daemon {
      * @param reloadConfig reads the settings again and applies the log levels; called at {@code SIGHUP}
      * @throws OperatorException if the node can't start or fails
      */
-    public static void run(NodeConfig config, Supplier<NodeKeys> keys, Supplier<NodeConfig> reloadConfig)
+    public static void run(NodeConfig config, KeySource keys, Supplier<NodeConfig> reloadConfig)
             throws InterruptedException {
         CountDownLatch stopped = new CountDownLatch(1);
         AtomicInteger status = new AtomicInteger();

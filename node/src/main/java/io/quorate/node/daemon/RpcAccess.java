@@ -31,8 +31,8 @@ final class RpcAccess implements AutoCloseable {
     private RpcAccess(NodeConfig config, String operatorToken) {
         this.config = config;
         this.operatorToken = operatorToken;
-        this.tokens = Tokens.load(config.storage().basePath().resolve(TOKENS)).withOperator(operatorToken);
-        this.tls = config.rpc().tls().map(files -> new TlsFiles(files, Clock.systemUTC()));
+        this.tokens = tokens(config).withOperator(operatorToken);
+        this.tls = certificate(config);
     }
 
     /** @throws OperatorException if the tokens or the certificate cannot be used */
@@ -40,9 +40,14 @@ final class RpcAccess implements AutoCloseable {
         return new RpcAccess(config, operatorToken);
     }
 
-    /** Fails as {@link #load} would. */
-    static void check(NodeConfig config) {
-        load(config, TokenFile.random()).close();
+    /** @throws OperatorException if the tokens cannot be used */
+    static Tokens tokens(NodeConfig config) {
+        return Tokens.load(config.storage().basePath().resolve(TOKENS));
+    }
+
+    /** @throws OperatorException if the certificate cannot be used */
+    static Optional<TlsFiles> certificate(NodeConfig config) {
+        return config.rpc().tls().map(files -> new TlsFiles(files, Clock.systemUTC()));
     }
 
     String operatorToken() {

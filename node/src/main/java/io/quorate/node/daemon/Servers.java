@@ -2,16 +2,18 @@ package io.quorate.node.daemon;
 
 import io.netty.util.NetUtil;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.network.http.HttpLimits;
 import io.quorate.network.http.PortInUseException;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.network.transport.Clocks;
-import io.quorate.network.transport.Transport;
 import io.quorate.node.config.Chains;
+import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.Problems;
 import io.quorate.node.config.TokenFile;
 import io.quorate.node.log.StartupLog;
 import io.quorate.node.metrics.MetricsServer;
@@ -22,11 +24,9 @@ import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.Node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +57,7 @@ public final class Servers implements AutoCloseable {
      * @param keys reads or generates the keys; called once the base path is locked
      * @throws OperatorException if the node cannot start
      */
-    public static Servers start(NodeConfig config, Supplier<NodeKeys> keys) {
+    public static Servers start(NodeConfig config, KeySource keys) {
         return start(config, keys, TokenFile.random());
     }
 
@@ -66,13 +66,10 @@ public final class Servers implements AutoCloseable {
         return start(config, node::keys, access.operatorToken());
     }
 
-    private static Servers start(NodeConfig config, Supplier<NodeKeys> keys, String operatorToken) {
+    private static Servers start(NodeConfig config, KeySource keys, String operatorToken) {
         Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
-            Node node = Node.start(config, () -> {
-                checkEnvironment(config);
-                return keys.get();
-            });
+            Node node = startNode(config, keys);
             opened.push(node);
             StartupLog.writeOmissions(config, PeerIds.of(node.keys().node().publicKey()));
             RpcAccess access = RpcAccess.load(config, operatorToken);
@@ -99,28 +96,21 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    /** The servers start last. Their preconditions are checked before the node writes to its base path. */
-    private static void checkEnvironment(NodeConfig config) {
-        checkPort(config.network().listen(), "port ", "--port");
-        checkPort(config.rpc().listen(), "RPC port ", "--rpc-port");
-        if (config.metrics().fixed()) {
-            checkPort(config.metrics().listen(), "metrics port ", "--prometheus-port");
-        }
-        RpcAccess.check(config);
-    }
-
-    private static void checkPort(InetSocketAddress address, String name, String option) {
-        // Bound but not listening, so that nobody connects to it.
-        try (Socket probe = new Socket()) {
-            probe.setReuseAddress(true);
-            probe.bind(address);
-        } catch (IOException e) {
-            throw OperatorException.failure(
-                    Transport.isPortInUse(e)
-                            ? name + address.getPort() + " is in use: choose another with " + option
-                            : "cannot listen on " + address.getHostString() + " port " + address.getPort() + " ("
-                                    + Transport.reason(e) + "): check the address, or choose another with " + option,
-                    e);
+    /** The start ends at its first problem. The others are looked for only then, so that a good start does nothing twice. */
+    private static Node startNode(NodeConfig config, KeySource keys) {
+        try {
+            return Node.start(config, () -> {
+                // The servers start last. Their preconditions are checked before the node writes to its base path.
+                StartChecks.ofServers(config).forEach(Runnable::run);
+                return keys.get();
+            });
+        } catch (OperatorException | KeystoreException first) {
+            Problems problems = new Problems();
+            problems.add(first);
+            if (!Thread.currentThread().isInterrupted()) {
+                StartChecks.run(config, keys, problems);
+            }
+            throw problems.refusal();
         }
     }
 

@@ -29,7 +29,9 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.storage.BasePath;
 import io.quorate.storage.snapshot.Snapshots;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +75,23 @@ public final class Node implements NodeService, AutoCloseable {
      */
     public static Node start(NodeConfig config, Supplier<NodeKeys> keys, Executor consensusStart) {
         return Resources.open(resources -> new Node(new Wiring(config, keys, consensusStart, resources), resources));
+    }
+
+    /**
+     * Checks the base path as {@link #start} would, if it exists, and changes no data.
+     *
+     * @throws OperatorException with the first problem
+     */
+    public static void checkStorage(NodeConfig config) {
+        if (Files.exists(config.storage().basePath())) {
+            Resources.open(resources -> {
+                        BasePath base =
+                                resources.add(BasePath.lock(config.storage().basePath()));
+                        resources.add(new StoreOpener(config, base)).check();
+                        return resources;
+                    })
+                    .close();
+        }
     }
 
     /** Completes with the reason if the node stops by itself. */

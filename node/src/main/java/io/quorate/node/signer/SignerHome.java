@@ -48,6 +48,9 @@ public final class SignerHome {
     private final Optional<Path> pinFile;
     private final Map<List<String>, Pkcs11Token> tokens = new HashMap<>();
 
+    /** A token may hold several keys. Its PIN is tried only for the first, because each wrong attempt counts. */
+    private final Map<List<String>, OperatorException> failedLogins = new HashMap<>();
+
     /** Where a key in a token is. It holds no secret. */
     public record TokenKey(
             @Doc("the path of the PKCS #11 library") String library,
@@ -189,7 +192,16 @@ public final class SignerHome {
     }
 
     private Pkcs11Token token(String library, String label) {
-        return tokens.computeIfAbsent(List.of(library, label), missing -> login(Path.of(library), label));
+        List<String> token = List.of(library, label);
+        if (failedLogins.containsKey(token)) {
+            throw failedLogins.get(token);
+        }
+        try {
+            return tokens.computeIfAbsent(token, missing -> login(Path.of(library), label));
+        } catch (OperatorException e) {
+            failedLogins.put(token, e);
+            throw e;
+        }
     }
 
     /** A token locks after a few wrong PINs. The marker keeps a supervisor that restarts the signer from using them up. */

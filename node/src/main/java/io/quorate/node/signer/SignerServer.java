@@ -9,6 +9,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.network.limits.LimitTree;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.identity.Multiaddr;
@@ -19,8 +20,11 @@ import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Transport;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.Ports;
+import io.quorate.node.config.Problems;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.protocol.codec.SignerCodec;
+import io.quorate.protocol.safety.KeyHistory;
 import io.quorate.protocol.safety.SigningService;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;
@@ -96,15 +100,28 @@ public final class SignerServer implements AutoCloseable {
      *
      * @param nodes the nodes that may be served
      * @param http where {@code /metrics} and {@code /health} are served
-     * @throws OperatorException if the signer cannot start
+     * @throws OperatorException with all reasons why the signer cannot start
      */
     public static SignerServer start(
             SignerHome home, ChainId chain, Set<PeerId> nodes, InetSocketAddress listen, InetSocketAddress http) {
-        if (home.names().isEmpty()) {
-            throw home.empty();
+        Problems problems = new Problems();
+        List<SignerJournal> journals = new ArrayList<>();
+        NodeKey identity;
+        SignerServer server;
+        try {
+            Optional<NodeKey> own = problems.attempt(home::identity);
+            List<SigningService.GuardedKey> keys = openKeys(home, chain, own.isPresent(), journals, problems);
+            checkPorts(listen, http, problems);
+            problems.requireNone();
+            identity = own.orElseThrow();
+            server = new SignerServer(
+                    nodes,
+                    OperatorException.check("move a key's directory away: ", () -> new SigningService(chain, keys)),
+                    journals);
+        } catch (RuntimeException e) {
+            journals.forEach(SignerJournal::close);
+            throw e;
         }
-        NodeKey identity = home.identity();
-        SignerServer server = open(home, chain, nodes);
         try {
             server.serveHttp(http);
             server.listen(identity, listen);
@@ -115,29 +132,46 @@ public final class SignerServer implements AutoCloseable {
         }
     }
 
-    private static SignerServer open(SignerHome home, ChainId chain, Set<PeerId> nodes) {
-        List<SignerJournal> journals = new ArrayList<>();
-        List<SigningService.GuardedKey> keys = new ArrayList<>();
-        try {
-            for (String name : home.names()) {
-                SignerJournal journal = home.journal(name, chain);
-                journals.add(journal);
-                keys.add(new SigningService.GuardedKey(home.signer(name), journal.history()));
-                LOG.info(
-                        "key {} is {}: floor {}, {} stored votes",
-                        name,
-                        home.publicKey(name).brief(),
-                        journal.history().floor(),
-                        journal.history().votes().size());
-            }
-            return new SignerServer(
-                    nodes,
-                    OperatorException.check("move a key's directory away: ", () -> new SigningService(chain, keys)),
-                    journals);
-        } catch (RuntimeException e) {
-            journals.forEach(SignerJournal::close);
-            throw e;
+    /** Adds the problems with the two addresses of a signer. */
+    public static void checkPorts(InetSocketAddress listen, InetSocketAddress http, Problems problems) {
+        problems.check(() -> Ports.check(listen, "port", "--port"));
+        problems.check(() -> Ports.check(http, "metrics port", "--prometheus-port"));
+    }
+
+    /**
+     * Opens the keys that can be opened, and adds the problems of the others.
+     *
+     * @param unlocked whether the passphrase has opened the signer's own key. If not, it is not tried on every other key
+     * @param journals gets each journal that was opened
+     */
+    private static List<SigningService.GuardedKey> openKeys(
+            SignerHome home, ChainId chain, boolean unlocked, List<SignerJournal> journals, Problems problems) {
+        List<String> names = home.names();
+        if (names.isEmpty()) {
+            problems.add(home.empty());
         }
+        List<SigningService.GuardedKey> keys = new ArrayList<>();
+        for (String name : names) {
+            Optional<SignerJournal> journal = problems.attempt(() -> home.journal(name, chain));
+            journal.ifPresent(journals::add);
+            problems.check(() -> {
+                if (unlocked || home.tokenKey(name).isPresent()) {
+                    Signer signer = home.signer(name);
+                    journal.ifPresent(opened -> keys.add(guard(name, signer, opened.history())));
+                }
+            });
+        }
+        return keys;
+    }
+
+    private static SigningService.GuardedKey guard(String name, Signer signer, KeyHistory history) {
+        LOG.info(
+                "key {} is {}: floor {}, {} stored votes",
+                name,
+                signer.publicKey().brief(),
+                history.floor(),
+                history.votes().size());
+        return new SigningService.GuardedKey(signer, history);
     }
 
     private void serveHttp(InetSocketAddress address) {

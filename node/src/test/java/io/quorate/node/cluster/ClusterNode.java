@@ -4,8 +4,8 @@ import io.quorate.chain.module.Operation;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.NodeKeys;
 import io.quorate.node.daemon.Servers;
 import io.quorate.node.runtime.Node;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -35,7 +35,7 @@ public final class ClusterNode implements AutoCloseable {
     /** Starts a node. Tests call this directly only for a node whose files or configuration a cluster cannot describe. */
     public ClusterNode(NodeConfig config) {
         this.name = config.identity().name();
-        this.servers = Servers.start(config, () -> NodeKeys.load(config, Map.of()));
+        this.servers = Servers.start(config, KeySource.of(config, Map.of()));
         this.node = servers.node();
     }
 

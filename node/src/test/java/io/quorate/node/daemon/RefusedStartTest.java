@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.Settings;
 import io.quorate.node.runtime.FileTrees;
 import io.quorate.node.runtime.FileTrees.Links;
@@ -126,6 +126,37 @@ class RefusedStartTest {
     }
 
     @Test
+    void refusedStartNamesAllProblemsOnce() throws IOException {
+        Files.createDirectories(base().resolve("tokens"));
+        Files.writeString(base().resolve("tokens/ci.json"), "damaged");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertRefused(
+                    Map.of(
+                            "module",
+                            "missing.jar",
+                            "halt-height",
+                            "1",
+                            "rpc-port",
+                            String.valueOf(taken.getLocalPort()),
+                            "rpc-tls-cert",
+                            "missing.pem",
+                            "rpc-tls-key",
+                            "missing.key",
+                            "passphrase-file",
+                            "missing.txt",
+                            "validator",
+                            "true"),
+                    "7 problems: (1) cannot read module missing.jar",
+                    "has been passed",
+                    "is in use",
+                    "ci.json",
+                    "--rpc-tls-",
+                    "missing.txt",
+                    "no consensus key");
+        }
+    }
+
+    @Test
     void nodeStartsWithDirectoriesLinkedToOtherVolumes() {
         try (ClusterNode node = new ClusterNode(config(Map.of()))) {
             assertThat(node.head().height()).isEqualTo(new Height(2));
@@ -149,12 +180,12 @@ class RefusedStartTest {
         return NodeConfig.of(Settings.of(Optional.empty(), Map.of(), settings), Map.of());
     }
 
-    private void assertRefused(Map<String, String> settings, String reason) throws IOException {
+    private void assertRefused(Map<String, String> settings, String... reasons) throws IOException {
         NodeConfig config = config(settings);
         List<String> before = data();
-        assertThatThrownBy(() -> Servers.start(config, () -> NodeKeys.load(config, Map.of()))
-                        .close())
-                .hasMessageContaining(reason);
+        assertThatThrownBy(() ->
+                        Servers.start(config, KeySource.of(config, Map.of())).close())
+                .hasMessageContainingAll(reasons);
         assertThat(data()).containsExactlyElementsOf(before);
     }
 

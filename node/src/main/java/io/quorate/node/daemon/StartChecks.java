@@ -1,0 +1,38 @@
+package io.quorate.node.daemon;
+
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.KeySource;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.Ports;
+import io.quorate.node.config.Problems;
+import io.quorate.node.rpc.access.TlsFiles;
+import io.quorate.node.runtime.Node;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds what on this machine would keep a node from starting. The checks change no data, and none depends on another. */
+public final class StartChecks {
+    private StartChecks() {}
+
+    /** Adds the problems with the modules, the base path, the ports, the tokens, the certificate and the keys. */
+    public static void run(NodeConfig config, KeySource keys, Problems problems) {
+        config.modules().forEach(file -> problems.check(() -> Chains.jar(file)));
+        problems.check(() -> Chains.load(config.genesis(), config.modules()));
+        problems.check(() -> Node.checkStorage(config));
+        ofServers(config).forEach(problems::check);
+        keys.check(problems);
+    }
+
+    /** The preconditions of the servers. Each check throws an {@code OperatorException} with one problem. */
+    static List<Runnable> ofServers(NodeConfig config) {
+        List<Runnable> checks = new ArrayList<>();
+        checks.add(() -> Ports.check(config.network().listen(), "port", "--port"));
+        checks.add(() -> Ports.check(config.rpc().listen(), "RPC port", "--rpc-port"));
+        if (config.metrics().fixed()) {
+            checks.add(() -> Ports.check(config.metrics().listen(), "metrics port", "--prometheus-port"));
+        }
+        checks.add(() -> RpcAccess.tokens(config));
+        checks.add(() -> RpcAccess.certificate(config).ifPresent(TlsFiles::close));
+        return checks;
+    }
+}

@@ -93,6 +93,7 @@ run(async () => {
   await ask('stop all others');
   await untilSays(page, '#verdict', 'No quorum: too little voting power is connected');
   await untilSays(page, '#why', 'bob, charlie');
+  await untilSays(page, '#link', 'no recent block');
   assert.equal(await page.locator('#health').getAttribute('data-level'), 'bad');
   assert.deepEqual(complaints, []);
 
@@ -102,7 +103,7 @@ run(async () => {
   await untilSays(page, '#link', 'disconnected');
   await untilSays(page, '#verdict', 'Disconnected from the node');
   await ask('start the node');
-  await untilSays(page, '#link', 'live');
+  await untilSays(page, '#link', 'no recent block');
   await untilSays(page, '#verdict', 'No quorum');
   assert.equal(await page.evaluate(() => window.same), true);
   // A browser itself complains of each connection that is refused.

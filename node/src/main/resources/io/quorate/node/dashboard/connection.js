@@ -89,6 +89,10 @@ export class Connection {
       this.#handlers.onEvent(message.params);
       return;
     }
+    if (message.method === 'progress') {
+      this.#handlers.onProgress(message.params);
+      return;
+    }
     const waiting = this.#pending.get(message.id);
     if (waiting === undefined) return;
     this.#pending.delete(message.id);

@@ -33,7 +33,7 @@ let decisions = new Map();
 
 // ---- connection
 
-const connection = new Connection({ onState: showLink, onOpen: opened, onEvent }, storedToken());
+const connection = new Connection({ onState: showLink, onOpen: opened, onEvent, onProgress }, storedToken());
 
 function storedToken() {
   try {
@@ -64,23 +64,33 @@ function onEvent({ topic, height, event }) {
   live.now();
 }
 
+/** An open connection alone does not make the page live: a node that is cut off answers, but has no new blocks. */
+function onProgress({ stale }) {
+  markLink(stale ? 'stale' : 'open');
+}
+
 function finalized(height, timeMillis) {
   if (height >= final.height) final = { height, millis: timeMillis };
   setText(byId('height'), whole(final.height));
 }
 
-function showLink(what, { known = false } = {}) {
-  // Announce a disconnect once, not at each reconnect attempt.
-  if (what === 'connecting' && document.body.dataset.link === 'waiting') return;
+function markLink(what) {
   const texts = {
     connecting: 'connecting',
     open: 'live',
+    stale: 'no recent block',
     waiting: 'disconnected, reconnecting',
     token: 'token required',
     paused: 'paused',
   };
   setText(byId('link'), texts[what]);
   mark(document.body, 'link', what);
+}
+
+function showLink(what, { known = false } = {}) {
+  // Announce a disconnect once, not at each reconnect attempt.
+  if (what === 'connecting' && document.body.dataset.link === 'waiting') return;
+  markLink(what);
   byId('token').hidden = what !== 'token';
   if (what === 'token') byId('token-text').focus();
   setText(byId('token-answer'), known ? 'Authentication failed: invalid token.' : '');

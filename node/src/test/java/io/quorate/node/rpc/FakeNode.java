@@ -206,6 +206,10 @@ public final class FakeNode implements NodeService, BlockStore {
         unhealthy = Optional.of(reason);
     }
 
+    synchronized void becomeHealthy() {
+        unhealthy = Optional.empty();
+    }
+
     /** Enough validators report this height that one of them is honest. */
     synchronized void hearOf(long height) {
         credibleTarget = Optional.of(height);

@@ -33,7 +33,7 @@ class FeedTest {
     private static final Rate UNLIMITED =
             new Rate(Resource.SUBSCRIPTION_TIME.limit(), new Clocks(InstantSource.system(), System::nanoTime, () -> 0));
 
-    /** Accepts every notification, but blocks until the test lets the first one through. */
+    /** Accepts every notification, but blocks until the test lets the first event through. Ignores progress. */
     private static final class Peer implements SocketPeer {
         private final CountDownLatch started = new CountDownLatch(1);
         private final CountDownLatch unblocked = new CountDownLatch(1);
@@ -46,6 +46,9 @@ class FeedTest {
 
         @Override
         public boolean send(byte[] text) {
+            if (new String(text, StandardCharsets.UTF_8).contains("\"method\":\"progress\"")) {
+                return true;
+            }
             started.countDown();
             try {
                 assertThat(unblocked.await(1, TimeUnit.MINUTES)).isTrue();

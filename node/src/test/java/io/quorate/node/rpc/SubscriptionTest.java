@@ -109,6 +109,68 @@ class SubscriptionTest {
         }
     }
 
+    @Test
+    void aSubscriberOfAQuietTopicResumesFromItsProgressAfterPruning() {
+        try (RpcHarness rpc = new RpcHarness(directory)) {
+            long next = 1;
+            try (TestSocket socket = new TestSocket(rpc.server.address())) {
+                socket.call("subscribe", "['decisions']");
+                seal(rpc.node, event("quorum.vote.cast", "decision", "before"));
+                for (int height = 2; height <= 1_200; height++) {
+                    seal(rpc.node);
+                }
+                // The clock stands still, so only the number of blocks causes these.
+                while (next <= 1_100) {
+                    next = socket.progress().get("nextHeight").longValue();
+                }
+                assertThat(socket.unread())
+                        .as("the event came before the progress")
+                        .isOne();
+            }
+            rpc.node.prune(1_100);
+            seal(rpc.node, event("quorum.vote.cast", "decision", "after"));
+
+            try (TestSocket socket = new TestSocket(rpc.server.address())) {
+                assertThat(socket.call("subscribe", "['decisions',1]").has("error"))
+                        .isTrue();
+                socket.call("subscribe", "['decisions'," + next + "]");
+                assertThat(socket.notification().at("/event/decision").textValue())
+                        .isEqualTo("after");
+            }
+        }
+    }
+
+    @Test
+    void progressIsReportedEveryFiveSecondsEvenWithoutBlocks() {
+        try (RpcHarness rpc = new RpcHarness(directory);
+                TestSocket socket = new TestSocket(rpc.server.address())) {
+            seal(rpc.node);
+            socket.call("subscribe", "['evidence']");
+            for (int i = 0; i < 2; i++) {
+                rpc.pass(Duration.ofSeconds(5));
+                assertThat(socket.progress())
+                        .hasToString("{\"subscription\":\"1\",\"nextHeight\":2,\"height\":1,\"stale\":false}");
+            }
+        }
+    }
+
+    @Test
+    void subscribersLearnThatTheNodeIsStaleAndThatItHasRecovered() {
+        try (RpcHarness rpc = new RpcHarness(directory);
+                TestSocket early = new TestSocket(rpc.server.address());
+                TestSocket late = new TestSocket(rpc.server.address())) {
+            early.call("subscribe", "['decisions']");
+
+            rpc.node.becomeUnhealthy("it is cut off");
+            late.call("subscribe", "['decisions']");
+            assertThat(early.progress().get("stale").booleanValue()).isTrue();
+            assertThat(late.progress().get("stale").booleanValue()).isTrue();
+
+            rpc.node.becomeHealthy();
+            assertThat(early.progress().get("stale").booleanValue()).isFalse();
+        }
+    }
+
     /** limits.md, HTTP: the error for a pruned height has the oldest available one. */
     @Test
     void subscribingFromAPrunedHeightIsRefusedWithTheOldestOne() {

@@ -17,9 +17,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A WebSocket client that separates responses from notifications. Not thread-safe. */
+/** A WebSocket client that separates responses, events and progress notifications. Not thread-safe. */
 final class TestSocket implements AutoCloseable {
     private final LinkedBlockingQueue<JsonNode> messages = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<JsonNode> progress = new LinkedBlockingQueue<>();
     private final CompletableFuture<Integer> closed = new CompletableFuture<>();
     private final Deque<JsonNode> notifications = new ArrayDeque<>();
     private final WebSocket socket;
@@ -59,7 +60,8 @@ final class TestSocket implements AutoCloseable {
         public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
             text.append(data);
             if (last) {
-                messages.add(RpcHarness.parse(text.toString()));
+                JsonNode message = RpcHarness.parse(text.toString());
+                (message.path("method").asText().equals("progress") ? progress : messages).add(message);
                 text.setLength(0);
             }
             if (reading) {
@@ -102,8 +104,12 @@ final class TestSocket implements AutoCloseable {
     }
 
     private JsonNode next() {
+        return next(messages);
+    }
+
+    private JsonNode next(LinkedBlockingQueue<JsonNode> queue) {
         try {
-            return Optional.ofNullable(messages.poll(30, TimeUnit.SECONDS))
+            return Optional.ofNullable(queue.poll(30, TimeUnit.SECONDS))
                     .orElseThrow(() -> new AssertionError("no message received; closed: " + closed));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -142,7 +148,12 @@ final class TestSocket implements AutoCloseable {
         return message.get("params");
     }
 
-    /** Number of messages that were received but not returned yet. */
+    /** The parameters of the next progress notification. */
+    JsonNode progress() {
+        return next(progress).get("params");
+    }
+
+    /** Number of responses and events that were received but not returned yet. */
     int unread() {
         return messages.size() + notifications.size();
     }

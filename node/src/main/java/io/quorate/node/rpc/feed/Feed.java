@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends notifications of final blocks to subscribers. One thread serves all connections in turn, with at most {@link
  * #BLOCKS_PER_TURN} blocks per connection and turn, so that a subscriber that catches up does not delay the others. A client that
- * has exceeded its {@link Rate} gets only the newest blocks until its debt is paid off. Thread-safe.
+ * has exceeded its {@link Rate} gets only the newest blocks until its debt is paid off. Every subscription is also
+ * told its progress, and whether this node is stale. Thread-safe.
  */
 public final class Feed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
@@ -61,7 +62,7 @@ public final class Feed implements AutoCloseable {
     /**
      * Creates the feed of a node's final blocks.
      *
-     * @param nanos monotonic clock for the timeout of slow subscribers
+     * @param nanos monotonic clock for the timeout of slow subscribers and the interval of progress notifications
      * @param budget budget for notifications only, so that they do not delay the subscribers' calls
      */
     public Feed(NodeService node, RpcConfig.Subscriptions limits, LongSupplier nanos, Rate budget) {
@@ -83,7 +84,8 @@ public final class Feed implements AutoCloseable {
         node.onFinal(() -> !subscribers.isEmpty(), this::wake);
     }
 
-    /** Runs a turn regularly while there are subscribers, since one that does not read causes no events. */
+    /** Runs a turn regularly while there are subscribers, since neither one that does not read nor a node that
+     * becomes stale causes an event. */
     private void scheduleCheck() {
         schedule(checkPending, CHECK_MILLIS, () -> {
             try {
@@ -139,6 +141,20 @@ public final class Feed implements AutoCloseable {
         return node.durable();
     }
 
+    long nanos() {
+        return nanos.getAsLong();
+    }
+
+    /** Whether the newest block that subscribers can get is too old (consistency.md, Reads). */
+    private boolean isStale() {
+        try {
+            return node.blocks().header(node.durable()).map(node::isOutdated).orElse(true);
+        } catch (StorageException e) {
+            // The node's health reports the damage. For subscribers it matters only that another node is better.
+            return true;
+        }
+    }
+
     /** Reserves a slot for one more subscription; empty if there is none for this client. */
     Optional<Lease> reserve(Subscriber subscriber) {
         Optional<Lease> slot = slots.reserve(
@@ -171,12 +187,14 @@ public final class Feed implements AutoCloseable {
 
     private void turn() {
         AtomicBoolean more = new AtomicBoolean();
+        boolean stale = isStale();
         for (Subscriber subscriber : subscribers) {
             try {
                 budget.run(subscriber.from(), () -> {
                     if (serve(subscriber)) {
                         more.set(true);
                     }
+                    reportProgress(subscriber, stale);
                 });
             } catch (StorageException e) {
                 subscriber
@@ -220,6 +238,28 @@ public final class Feed implements AutoCloseable {
         return false;
     }
 
+    /** A client over its budget gets these too, since it would otherwise take the connection for dead. */
+    private void reportProgress(Subscriber subscriber, boolean stale) {
+        long now = nanos.getAsLong();
+        for (Subscription subscription : subscriber.active()) {
+            if (subscription.isProgressDue(stale, now)
+                    && offer(
+                            subscriber,
+                            subscription,
+                            subscription.progress(durable().number(), stale))) {
+                subscription.progressSent(stale, now);
+            }
+        }
+    }
+
+    /** Sends one notification. False if the queue is full or the subscription has ended. */
+    private boolean offer(Subscriber subscriber, Subscription subscription, byte[] notification) {
+        // Nothing may follow the response to an unsubscribe call.
+        return !isFull(subscriber)
+                && subscriber.has(subscription)
+                && subscriber.peer().send(notification);
+    }
+
     /** Sends all notifications of the next block. False if the queue is full; the rest is sent in a later turn. */
     private boolean send(Subscriber subscriber, Subscription subscription) {
         Optional<FinalBlock> block = block(subscription.next());
@@ -233,11 +273,7 @@ public final class Feed implements AutoCloseable {
             return false;
         }
         for (byte[] notification : subscription.remaining(block.get())) {
-            // Nothing may follow the response to an unsubscribe call.
-            boolean sent = !isFull(subscriber)
-                    && subscriber.has(subscription)
-                    && subscriber.peer().send(notification);
-            if (!sent) {
+            if (!offer(subscriber, subscription, notification)) {
                 return false;
             }
             subscription.notificationSent();

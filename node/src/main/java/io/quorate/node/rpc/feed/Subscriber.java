@@ -125,7 +125,7 @@ public final class Subscriber {
         if (closed || waiting.size() + active.size() >= feed.limits().perConnection()) {
             return Optional.empty();
         }
-        Subscription added = new Subscription(Long.toString(++lastId), topic, from, slot);
+        Subscription added = new Subscription(Long.toString(++lastId), topic, from, slot, feed.nanos());
         waiting.put(added, by);
         return Optional.of(added);
     }
@@ -149,6 +149,10 @@ public final class Subscriber {
     /** The active subscriptions in round-robin order, so that none starves when turns are short. */
     synchronized List<Subscription> rotated() {
         Collections.rotate(active, -1);
+        return List.copyOf(active);
+    }
+
+    synchronized List<Subscription> active() {
         return List.copyOf(active);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.network.limits.Lease;
 import io.quorate.node.rpc.RpcJson;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -12,17 +13,32 @@ final class Subscription {
     /** The JSON-RPC method name of the notifications. */
     static final String METHOD = "subscription";
 
+    /** The JSON-RPC method name of the notifications that say how far a subscription has come. */
+    static final String PROGRESS_METHOD = "progress";
+
+    /** Clients take a longer silence for a dead connection. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+
+    /** A busy chain can prune a block within the interval, so progress is also reported after this many blocks. */
+    private static final long PROGRESS_BLOCKS = 100;
+
+    /** What the subscriber was last told, and when by the feed's clock. */
+    private record Reported(long next, boolean stale, long nanos) {}
+
     private final String id;
     private final Topic topic;
     private final Lease slot;
     private long next;
     private int sent;
+    private Reported reported;
 
-    Subscription(String id, Topic topic, long from, Lease slot) {
+    Subscription(String id, Topic topic, long from, Lease slot, long nanos) {
         this.id = id;
         this.topic = topic;
         this.next = from;
         this.slot = slot;
+        // A subscriber assumes that the node is not stale, so a stale node reports progress in the first turn.
+        this.reported = new Reported(from, false, nanos);
     }
 
     String id() {
@@ -55,6 +71,30 @@ final class Subscription {
     void blockSent() {
         next++;
         sent = 0;
+    }
+
+    /** Whether the subscriber should be told its progress now (rpc.md, Subscriptions). */
+    boolean isProgressDue(boolean stale, long nanos) {
+        return stale != reported.stale()
+                || next - reported.next() >= PROGRESS_BLOCKS
+                || nanos - reported.nanos() >= PROGRESS_INTERVAL.toNanos();
+    }
+
+    /** The notification that all events below the next block were sent, by a node with this durable height. */
+    byte[] progress(long height, boolean stale) {
+        ObjectNode notification = Json.object().put("jsonrpc", "2.0").put("method", PROGRESS_METHOD);
+        notification
+                .putObject("params")
+                .put("subscription", id)
+                .put("nextHeight", next)
+                .put("height", height)
+                .put("stale", stale);
+        return RpcJson.write(notification);
+    }
+
+    /** Records that {@link #progress} was sent. */
+    void progressSent(boolean stale, long nanos) {
+        reported = new Reported(next, stale, nanos);
     }
 
     private byte[] notification(long height, int index, ObjectNode event) {

@@ -45,8 +45,11 @@ public final class SubscriptionMethods {
             errors = {ErrorCode.WEBSOCKET_REQUIRED, ErrorCode.TOO_MANY_SUBSCRIPTIONS},
             scope = Scope.READ)
     @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD
-            + "\" {subscription, topic, height, index, event}, in order and without gaps. To resume, subscribe"
-            + " from the last height received.")
+            + "\" {subscription, topic, height, index, event}, in order and without gaps. Notifications \""
+            + Subscription.PROGRESS_METHOD
+            + "\" {subscription, nextHeight, height, stale} say that all events below nextHeight were sent, and whether"
+            + " the node is stale. To resume, subscribe from the height of the last event or from the last nextHeight,"
+            + " whichever is greater.")
     CompletableFuture<RpcAnswer<Subscribed>> subscribe(
             @Doc("the kind of notifications")
                     @Values(oneOf = {"blocks", "finality", "decisions", "evidence", "transactions", "events", "calls"})

@@ -15,5 +15,6 @@ let answer = await client.submit(transaction);
 while (answer.status === "pending") answer = await client.submit(transaction);
 if (answer.status !== "succeeded") throw new Error(`not written: ${answer.status}`);
 
-const { entry } = verifyKey(genesis, await client.receipt({ key }), key);
+const receipt = await client.receipt({ key }, { minHeight: answer.height });
+const { entry } = verifyKey(genesis, receipt, key);
 console.log(`proven: ${key} is ${entry ? new TextDecoder().decode(entry.value) : "absent"}`);

@@ -1,9 +1,7 @@
-import { numberToBytesBE } from "@noble/curves/utils.js";
+import { equalBytes, numberToBytesBE } from "@noble/curves/utils.js";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { concatBytes, isBytes, utf8ToBytes } from "@noble/hashes/utils.js";
-
-export { bytesToHex as toHex, hexToBytes as fromHex } from "@noble/hashes/utils.js";
-export { equalBytes as equal } from "@noble/curves/utils.js";
+import { bytesToHex, concatBytes, hexToBytes, isBytes, utf8ToBytes } from "@noble/hashes/utils.js";
+import { requireBytes, requireText, requireType } from "./arguments.js";
 
 /** Bytes, or text that stands for its UTF-8. */
 export type Content = Uint8Array | string;
@@ -11,10 +9,26 @@ export type Content = Uint8Array | string;
 export const MIB = 1 << 20;
 export const ZERO_HASH: Uint8Array = new Uint8Array(32);
 
+/** Bytes as hex digits in lower case. */
+export function toHex(bytes: Uint8Array): string {
+  requireBytes("the argument of toHex", bytes);
+  return bytesToHex(bytes);
+}
+
+/** The bytes of hex digits, which have no `0x` before them. */
+export function fromHex(hex: string): Uint8Array {
+  requireText("the argument of fromHex", hex);
+  return hexToBytes(hex);
+}
+
+export function equal(a: Uint8Array, b: Uint8Array): boolean {
+  return equalBytes(a, b);
+}
+
 export function bytesOf(content: Content): Uint8Array {
   if (typeof content === "string") return utf8ToBytes(content);
-  if (isBytes(content)) return content;
-  throw new TypeError(`expected unparsed text or a Uint8Array, but got ${typeof content}: check the arguments`);
+  requireType(isBytes(content), "the content", content, "unparsed text or a Uint8Array");
+  return content;
 }
 
 /** The `|` of encodings.md. */

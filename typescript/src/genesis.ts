@@ -1,4 +1,5 @@
 // encodings.md, Genesis. The shapes list their members in canonical order, and yield canonical values.
+import { requireBigInt, requireBytes, requireId, requireType } from "./arguments.js";
 import { fromHex, hash, MIB, toHex, type Content } from "./bytes.js";
 import type { Validator } from "./consensus.js";
 import { FormatError, messageOf } from "./errors.js";
@@ -85,6 +86,17 @@ const genesisFile = object({
   ]),
   restart: optional(object({ chain: hex, height: uint63, block: hex, stateRoot: hex })),
 });
+
+/** A genesis that was not parsed, or was copied through JSON, would make every receipt look forged. */
+export function requireGenesis(genesis: Genesis): void {
+  requireType(Array.isArray(genesis?.schemes), "the genesis", genesis, "the result of parseGenesis");
+  requireId("the chain id of the genesis", genesis.chainId);
+  for (const { key, power, leaderWeight } of genesis.validators) {
+    requireBytes("a validator's key in the genesis", key);
+    requireBigInt("a validator's power in the genesis", power);
+    requireBigInt("a validator's leader weight in the genesis", leaderWeight);
+  }
+}
 
 /** A development chain has no limit by default, and its canonical form omits that default. */
 function canonicalBudget(development: boolean, given: { bytes: bigint; period: string } | undefined) {

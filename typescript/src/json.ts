@@ -1,4 +1,5 @@
 import { printParseErrorCode, visit } from "jsonc-parser";
+import { requireType } from "./arguments.js";
 import { bytesOf, type Content } from "./bytes.js";
 import { FormatError, wellFormed } from "./errors.js";
 
@@ -65,6 +66,8 @@ export function parseJson(content: Content, maxBytes: number): Json {
 /** Like `JSON.stringify`, but writes a `bigint` as a number. */
 export function stringifyJson(value: Json): string {
   if (typeof value === "bigint") return value.toString();
+  const isBinary = ArrayBuffer.isView(value) || value instanceof ArrayBuffer;
+  requireType(!isBinary, "a JSON value", value, "bytes as a string, which toHex makes");
   if (Array.isArray(value)) return `[${value.map(stringifyJson).join(",")}]`;
   if (value === null || typeof value !== "object") return JSON.stringify(value);
   const members = Object.entries(value).flatMap(([name, member]) =>

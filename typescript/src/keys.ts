@@ -2,6 +2,7 @@
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { randomBytes } from "@noble/hashes/utils.js";
 import { ml_dsa65 } from "@noble/post-quantum/ml-dsa.js";
+import { requireBytes } from "./arguments.js";
 import { hash, join, uint } from "./bytes.js";
 import { UnsupportedSchemeError, wellFormed } from "./errors.js";
 
@@ -103,11 +104,34 @@ export function generateSeed(scheme: SchemeName): Uint8Array {
 /** The signer of a seed. It keeps a copy, so the caller may erase the seed. */
 export function createSigner(scheme: SchemeName, seed: Uint8Array): Signer {
   const { seedBytes, keyPair } = schemeNamed(scheme);
+  requireBytes("the seed", seed);
   wellFormed(seed.length === seedBytes, `a seed of ${scheme} must have ${seedBytes} bytes, not ${seed.length}`);
-  return { scheme, ...keyPair(Uint8Array.from(seed)) };
+  const { publicKey, sign } = keyPair(Uint8Array.from(seed));
+  return {
+    scheme,
+    publicKey,
+    sign(message) {
+      requireBytes("the message", message);
+      return sign(message);
+    },
+  };
+}
+
+/** Programs implement signers themselves, and key services tend to return hex or an `ArrayBuffer`. */
+export function publicKeyOf({ publicKey }: Signer): Uint8Array {
+  requireBytes("the signer's public key", publicKey);
+  return publicKey;
+}
+
+/** Like {@link publicKeyOf}, checks the type of what the signer returns. */
+export async function signWith(signer: Signer, message: Uint8Array): Promise<Uint8Array> {
+  const signature = await signer.sign(message);
+  requireBytes("the signature that the signer returned", signature);
+  return signature;
 }
 
 /** The address by which the state names a public key. */
 export function addressOf(key: Uint8Array): Uint8Array {
+  requireBytes("the key", key);
   return key.length <= 34 ? key : join(uint(key.length, 2), hash("quorate.address.v1", key));
 }

@@ -1,13 +1,14 @@
 import type { DescMessage, MessageInitShape } from "@bufbuild/protobuf";
 import { blake3 } from "@noble/hashes/blake3.js";
+import { requireBytes } from "./arguments.js";
 import { fromHex, join, sized, uint } from "./bytes.js";
 import { FormatError, messageOf, wellFormed } from "./errors.js";
 import { CallSchema as KvCall } from "./gen/quorate/kv_pb.js";
 import { CallSchema as MembersCall, Role } from "./gen/quorate/members_pb.js";
 import { CallSchema as QuorumCall } from "./gen/quorate/quorum_pb.js";
-import type { Genesis } from "./genesis.js";
-import { addressOf, type Signer } from "./keys.js";
-import { encode } from "./protobuf.js";
+import { requireGenesis, type Genesis } from "./genesis.js";
+import { addressOf, signWith, type Signer } from "./keys.js";
+import { encode, requireFieldTypes } from "./protobuf.js";
 
 /** An encoded call of a module. */
 export interface Operation {
@@ -17,10 +18,11 @@ export interface Operation {
 
 /** A call of any module, given the schema that protobuf-es generates for its call message. */
 export function operation<D extends DescMessage>(module: string, schema: D, call: MessageInitShape<D>): Operation {
+  requireFieldTypes(schema, call);
   try {
     return { module, call: encode(schema, call) };
   } catch (cause) {
-    const remedy = "pass one object with the fields of its .proto file, and bytes as a Uint8Array";
+    const remedy = "pass one object with the fields of its .proto file";
     throw new FormatError(`invalid call of ${module}: ${remedy} (${messageOf(cause)})`, { cause });
   }
 }
@@ -53,7 +55,9 @@ export const members = callsOf("members", MembersCall);
  * @param owner - the member's current owner key or its address, which is `member.owner` of `member.get`
  */
 export async function proveInstanceKey(signer: Signer, member: string, owner: Uint8Array): Promise<Uint8Array> {
-  return signer.sign(
+  requireBytes("the owner", owner);
+  return signWith(
+    signer,
     join("quorate.possession.v1", sized(member, 1), sized(addressOf(owner), 1), uint(Role.INSTANCE, 1)),
   );
 }
@@ -63,6 +67,8 @@ export function ballotCommitment(
   genesis: Genesis,
   vote: { decision: string; instanceId: string; value: string; nonce: Uint8Array },
 ): Uint8Array {
+  requireGenesis(genesis);
+  requireBytes("the nonce", vote.nonce);
   wellFormed(vote.nonce.length === 32, "the nonce must be 32 random bytes");
   const fields = [
     "quorate.ballot.v1",

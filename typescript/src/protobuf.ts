@@ -10,6 +10,7 @@ import {
 } from "@bufbuild/protobuf";
 import { isReflectList, isReflectMessage, reflect } from "@bufbuild/protobuf/reflect";
 import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
+import { requireBytes, requireText, requireType } from "./arguments.js";
 import { equal } from "./bytes.js";
 import { wellFormed } from "./errors.js";
 
@@ -33,6 +34,33 @@ const WIRE_TYPES = new Map<ScalarType | undefined, WireType>([
 /** Canonical for messages without maps, because protobuf-es writes fields in the order of their numbers. */
 export function encode<D extends DescMessage>(schema: D, message: MessageInitShape<D>): Uint8Array {
   return toBinary(schema, create(schema, message));
+}
+
+/** For a caller's message. protobuf-es would write an `ArrayBuffer` as other bytes, and bytes in a string as digits. */
+export function requireFieldTypes(schema: DescMessage, message: unknown): void {
+  const isObject = typeof message === "object" && message !== null && !ArrayBuffer.isView(message);
+  requireType(isObject, `the ${schema.name}`, message, "an object with the fields of its .proto file");
+  for (const field of schema.fields) {
+    const what = `the field ${field.localName} of ${schema.name}`;
+    for (const value of valuesOf(field, message)) {
+      if (field.scalar === ScalarType.BYTES) requireBytes(what, value);
+      if (field.scalar === ScalarType.STRING) requireText(what, value);
+      // protobuf-es represents some well-known types as plain values.
+      if (field.message && !field.message.typeName.startsWith("google.protobuf.")) {
+        requireFieldTypes(field.message, value);
+      }
+    }
+  }
+}
+
+function valuesOf(field: DescField, message: object): unknown[] {
+  const member = Reflect.get(message, (field.oneof ?? field).localName);
+  if (member === undefined) return [];
+  if (field.oneof) return member?.case === field.localName ? [member.value] : [];
+  if (field.fieldKind === "map") return Object.values(member);
+  if (field.fieldKind !== "list") return [member];
+  requireType(Array.isArray(member), `the field ${field.localName} of ${field.parent.name}`, member, "an array");
+  return member;
 }
 
 /** Decodes a message of the module `protocol`, in its canonical encoding only (encodings.md, Protobuf). */

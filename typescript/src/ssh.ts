@@ -3,9 +3,10 @@ import { base64Decode, base64Encode } from "@bufbuild/protobuf/wire";
 import { p256 } from "@noble/curves/nist.js";
 import { bytesToNumberBE } from "@noble/curves/utils.js";
 import { sha512 } from "@noble/hashes/sha2.js";
+import { requireText } from "./arguments.js";
 import { bytesOf, equal, hash, join, sized, uint, viewOf, type Content } from "./bytes.js";
 import { FormatError, wellFormed } from "./errors.js";
-import { isValidSignature, schemeNamed, type Signer } from "./keys.js";
+import { isValidSignature, publicKeyOf, schemeNamed, signWith, type Signer } from "./keys.js";
 
 /** A well-formed OpenSSH public key. Its point need not be on the curve; no signature of such a key is valid. */
 export interface SshKey {
@@ -110,6 +111,7 @@ export function decodeSshKey(bytes: Uint8Array): SshKey {
  * @throws {@link FormatError}
  */
 export function parseSshKey(line: string): SshKey {
+  requireText("the line of an SSH key", line);
   wellFormed(
     !line.includes("PRIVATE KEY-----"),
     "this is a private key: use the public key, whose file ends with .pub",
@@ -194,8 +196,8 @@ function signedData(namespace: string, algorithm: string, message: Content): Uin
 
 /** The binary form of the signature that `ssh-keygen` would make with this Ed25519 key. */
 export async function signAsSsh(signer: Signer, namespace: string, message: Content): Promise<Uint8Array> {
-  const signature = join(string(ED25519), string(await signer.sign(signedData(namespace, "sha512", message))));
-  const fields = [sshKeyOf(signer.publicKey).bytes, namespace, "", "sha512", signature];
+  const signature = join(string(ED25519), string(await signWith(signer, signedData(namespace, "sha512", message))));
+  const fields = [sshKeyOf(publicKeyOf(signer)).bytes, namespace, "", "sha512", signature];
   return join(MAGIC, uint(1, 4), ...fields.map(string));
 }
 

@@ -1,13 +1,14 @@
 // encodings.md, Transactions.
 import { randomBytes } from "@noble/hashes/utils.js";
+import { requireBytes } from "./arguments.js";
 import { fromHex, hash, join, toHex } from "./bytes.js";
 import { UnsupportedSchemeError, wellFormed } from "./errors.js";
 import { OperationSchema } from "./gen/quorate/chain_pb.js";
 import { TransactionBodySchema, TransactionSchema } from "./gen/quorate/transaction_pb.js";
-import type { Genesis } from "./genesis.js";
-import type { Signer } from "./keys.js";
+import { requireGenesis, type Genesis } from "./genesis.js";
+import { publicKeyOf, signWith, type Signer } from "./keys.js";
 import type { Operation } from "./operations.js";
-import { encode } from "./protobuf.js";
+import { encode, requireFieldTypes } from "./protobuf.js";
 
 /** A transaction that executes at most once, however often and wherever it is submitted. */
 export interface SignedTransaction {
@@ -33,6 +34,9 @@ export async function signTransaction(
   signer: Signer,
   { operations, expiryMillis, salt = randomBytes(16) }: TransactionContent,
 ): Promise<SignedTransaction> {
+  requireGenesis(genesis);
+  requireBytes("the salt", salt);
+  for (const operation of operations) requireFieldTypes(OperationSchema, operation);
   const accepted = new Set(["ed25519", ...genesis.schemes]);
   if (!accepted.has(signer.scheme)) {
     throw new UnsupportedSchemeError(signer.scheme, `on the chain ${genesis.name}, use ${[...accepted].join(" or ")}`);
@@ -41,12 +45,12 @@ export async function signTransaction(
   wellFormed(operations.length <= 256, "the transaction has more than 256 operations: split it");
   const body = encode(TransactionBodySchema, {
     chainId: fromHex(genesis.chainId),
-    sender: signer.publicKey,
+    sender: publicKeyOf(signer),
     salt,
     expiry: expiryMillis,
     operations: operations.map((operation) => encode(OperationSchema, operation)),
   });
-  const signature = await signer.sign(join("quorate.transaction.v1", body));
+  const signature = await signWith(signer, join("quorate.transaction.v1", body));
   const id = toHex(hash("quorate.transaction.id.v1", body));
   return { id, expiryMillis, bytes: encode(TransactionSchema, { body, signature }) };
 }

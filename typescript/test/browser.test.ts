@@ -40,7 +40,12 @@ async function writeAndProve({ url, genesisFile, name }: Record<"url" | "genesis
 test("the bundle signs, submits, subscribes and verifies in Chromium", async (t) => {
   const url = env("QUORATE_RPC").split(",")[0]!;
   const genesisFile = readFileSync(env("QUORATE_GENESIS"), "utf8");
-  const bundle = await build({ entryPoints: ["dist/index.js"], bundle: true, globalName: "quorate", write: false });
+  const bundle = await build({
+    entryPoints: ["dist/browser/index.js"],
+    bundle: true,
+    globalName: "quorate",
+    write: false,
+  });
   const browser = await chromium.launch({
     executablePath: env("CHROMIUM"),
     args: [

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 import { test } from "node:test";
 import * as quorate from "@quorate/client";
 import { kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
@@ -65,6 +67,49 @@ test("a transaction executes once, and its receipt proves no other", async () =>
   assert.equal(outcome.status, "succeeded");
   assert.deepEqual({ ...outcome, height: block.height }, answer);
   assert.throws(() => quorate.verifyTransaction(genesis, receipt, { id: "00".repeat(32) }), { check: "claim" });
+});
+
+test("requests and a subscription move to another node when the first becomes unreachable", async (t) => {
+  const sockets: Socket[] = [];
+  const { hostname, port } = new URL(urls[0]!);
+  const proxy = createServer((socket) => {
+    const upstream = connect(Number(port), hostname);
+    for (const each of [socket, upstream]) sockets.push(each.on("error", () => {}));
+    socket.pipe(upstream).pipe(socket);
+  }).listen(0, "127.0.0.1");
+  await once(proxy, "listening");
+  const cut = () => {
+    proxy.close();
+    for (const socket of sockets) socket.destroy();
+  };
+  t.after(cut);
+  const nodes = [`http://127.0.0.1:${(proxy.address() as AddressInfo).port}`, urls.at(-1)!];
+  const [submitter, follower] = [new quorate.Client(nodes), new quorate.Client(nodes)];
+  const { signer } = await newInstance();
+  const submitted: string[] = [];
+  async function submit() {
+    const content = { operations: [], expiryMillis: await writer.expiry() };
+    const transaction = await quorate.signTransaction(genesis, signer, content);
+    assert.equal((await submitter.submit(transaction, { waitMillis: 60_000 })).status, "succeeded");
+    submitted.push(transaction.id);
+  }
+
+  await submit();
+  const streamed: unknown[] = [];
+  const done = new AbortController();
+  const onProgress = ({ node }: quorate.Progress) => streamed.length === 2 && done.abort(new Error(node));
+  const filter = { topic: "transactions", sender: signer.publicKey } as const;
+  await assert.rejects(
+    async () => {
+      for await (const { event } of follower.subscribe(filter, { fromHeight: 1n, onProgress, signal: done.signal })) {
+        if (streamed.push(event.txId) > 1) continue;
+        cut();
+        await submit();
+      }
+    },
+    { message: new URL(nodes[1]!).href },
+  );
+  assert.deepEqual(streamed, submitted);
 });
 
 test("a failure is proven", async () => {

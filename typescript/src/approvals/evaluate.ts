@@ -1,4 +1,5 @@
 // approvals.md, Evaluation. The order of the checks is part of the specification.
+import { requireBytes, requireText } from "../arguments.js";
 import { equal, toHex, type Content } from "../bytes.js";
 import type { Header } from "../consensus.js";
 import { FormatError, QuorateError } from "../errors.js";
@@ -67,6 +68,12 @@ export class PolicyUnmetError extends QuorateError {
  */
 export function requireApproval(policy: Policy, receipt: Content, expected: Expectation): Approval {
   const { topic, value = "approve", subjects = [], maxAgeMillis, nowMillis = BigInt(Date.now()) } = expected;
+  requireText("the topic", topic);
+  requireText("the value", value);
+  for (const { name, sha256 } of subjects) {
+    requireText("the name of a subject", name);
+    requireBytes("the digest of a subject", sha256);
+  }
   const { block, claim } = verifyAnyReceipt(policy.genesis, receipt, policy.trusted);
   if (claim.kind !== "entry" || claim.entry.kind !== "decision" || claim.entry.name !== topic) {
     throw new PolicyUnmetError("topic", `the receipt is not of the decision ${quoted(topic)}`, { block, votes: [] });

@@ -1,7 +1,7 @@
 // approvals.md, Policies.
 import { MIB, type Content } from "../bytes.js";
 import { InvalidPolicyError, messageOf, wellFormed } from "../errors.js";
-import type { Genesis } from "../genesis.js";
+import { requireGenesis, type Genesis } from "../genesis.js";
 import { parseJson } from "../json.js";
 import { parsePin, type Pin } from "../receipt/verify.js";
 import { anyCaseHex, list, map, matching, object, optional, text, uint31 } from "../shape.js";
@@ -53,6 +53,7 @@ const policyFile = object({
  * @throws {@link InvalidPolicyError}
  */
 export function parsePolicy(genesis: Genesis, content: Content): Policy {
+  requireGenesis(genesis);
   try {
     const file = policyFile(parseJson(content, MIB), "policy");
     const { chain, groups, minGroups = groups.length, perGroup = 1, trusted } = file;

@@ -1,10 +1,11 @@
 // approvals.md, Keys and Signatures.
 import { create } from "@bufbuild/protobuf";
+import { requireText } from "../arguments.js";
 import { fromHex, join, toHex, viewOf } from "../bytes.js";
 import { FormatError, messageOf, wellFormed } from "../errors.js";
 import { VoteSignatureSchema, type VoteSignature } from "../gen/quorate/quorum_pb.js";
-import { addressOf, isValidSignature, type Scheme, type Signer } from "../keys.js";
-import { decodeCanonical, encode } from "../protobuf.js";
+import { addressOf, isValidSignature, publicKeyOf, signWith, type Scheme, type Signer } from "../keys.js";
+import { decodeCanonical, encode, requireFieldTypes } from "../protobuf.js";
 import {
   armor,
   decodeSshSignature,
@@ -81,7 +82,7 @@ export function readSignature({ kind }: VoteSignature): {
 export async function signStatement(signer: Signer, statement: Statement): Promise<VoteSignature> {
   const text = statementText(statement);
   if (signer.scheme === "ed25519") return sshSignature(await signAsSsh(signer, NAMESPACE, text));
-  const value = { key: signer.publicKey, signature: await signer.sign(join(TAG, text)) };
+  const value = { key: publicKeyOf(signer), signature: await signWith(signer, join(TAG, text)) };
   return create(VoteSignatureSchema, { kind: { case: "postQuantum", value } });
 }
 
@@ -91,6 +92,7 @@ function sshSignature(value: Uint8Array): VoteSignature {
 
 /** The text form, which the RPC methods `system.quorum.relay_vote` and `system.quorum.relay_withdrawal` take. */
 export function signatureText(signature: VoteSignature): string {
+  requireFieldTypes(VoteSignatureSchema, signature);
   const { kind } = signature;
   return kind.case === "ssh" ? armor(SSH_LABEL, kind.value) : armor(OWN_LABEL, encode(VoteSignatureSchema, signature));
 }
@@ -100,6 +102,7 @@ export function signatureText(signature: VoteSignature): string {
  * @throws {@link FormatError}
  */
 export function parseSignature(text: string): VoteSignature {
+  requireText("the text of a signature", text);
   try {
     const signature = text.includes(OWN_LABEL)
       ? decodeCanonical(VoteSignatureSchema, unarmor(OWN_LABEL, text))

@@ -1,4 +1,5 @@
 // approvals.md, Plain text, Requests and Statements.
+import { requireBytes, requireText } from "../arguments.js";
 import { bytesOf, hash, toHex, type Content } from "../bytes.js";
 import { wellFormed } from "../errors.js";
 import { RequestSchema } from "../gen/quorate/quorum_pb.js";
@@ -46,6 +47,7 @@ export function subjectOf(name: string, content: Content): Subject {
 }
 
 function checkLine(what: string, text: string, minBytes: number, maxBytes: number): void {
+  requireText(what, text);
   const { length } = bytesOf(text);
   wellFormed(length >= minBytes && length <= maxBytes, `${what} has ${minBytes} to ${maxBytes} bytes, not ${length}`);
   wellFormed(!NOT_PLAIN.test(text), `${what} may not contain control, bidirectional or invisible characters`);
@@ -60,6 +62,7 @@ export const checkName = (name: string) =>
 export function checkSubject({ name, sha256 }: Subject): void {
   checkLine("the name of a subject", name, 1, 255);
   wellFormed(!name.startsWith(" ") && !name.endsWith(" "), "the name of a subject may not begin or end with a space");
+  requireBytes("the digest of a subject", sha256);
   wellFormed(sha256.length === 32, "the digest of a subject has 32 bytes");
 }
 

@@ -1,5 +1,6 @@
 // A node can send a valid receipt of something else, so each of these functions takes the caller's question.
 import { fromBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
+import { requireBigInt, requireId, requireText } from "../arguments.js";
 import { equal, fromHex, type Content } from "../bytes.js";
 import { check } from "../errors.js";
 import { OperationResultSchema, type OperationResult } from "../gen/quorate/chain_pb.js";
@@ -29,6 +30,8 @@ export function verifyEntry<D extends DescMessage>(
   { table, key, schema }: { table: string; key: string; schema: D },
   pin?: Pin,
 ): Proven<{ entry?: MessageShape<D> }> {
+  requireText("the table", table);
+  requireText("the key", key);
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
   check("claim", claim.kind === "entry", OTHER_CLAIM);
   check("claim", tableOf(claim.entry.kind) === table && claim.entry.name === key, OTHER_CLAIM);
@@ -55,6 +58,7 @@ export function verifyDecision(
   topic: string,
   pin?: Pin,
 ): Proven<{ decision?: DecisionFacts }> {
+  requireText("the topic", topic);
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
   check("claim", claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.name === topic, OTHER_CLAIM);
   const decision = readDecision(claim.entry, block.timeMillis);
@@ -72,6 +76,8 @@ export function verifyTransaction(
   transaction: { id: string; expiryMillis?: bigint },
   pin?: Pin,
 ): Proven<Outcome> {
+  requireId("the id of the transaction", transaction.id);
+  if (transaction.expiryMillis !== undefined) requireBigInt("the expiry", transaction.expiryMillis);
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
   const id = fromHex(transaction.id);
   if (claim.kind === "unexecuted") {

@@ -1,4 +1,5 @@
 // receipts.md, The binary form.
+import { requireBytes } from "../arguments.js";
 import { bytesOf, equal, hash, MIB, toHex, ZERO_HASH, type Content } from "../bytes.js";
 import { decodeHeader, totalPower, VoteKind, type Header, type Subject, type Validator } from "../consensus.js";
 import { messageOf, ReceiptRefusedError, wellFormed } from "../errors.js";
@@ -40,6 +41,8 @@ const MAX_GAPS = 16_384;
 const WHITE_SPACE = bytesOf(" \t\r\n");
 
 export function readReceipt(content: Content): Receipt {
+  // A string is the JSON form. The binary form in hex would be refused as if the node had sent nonsense.
+  if (typeof content === "string" && /^(0x)?[0-9a-f]{2,}$/i.test(content.trim())) requireBytes("the receipt", content);
   const bytes = bytesOf(content);
   const isJson = bytes.find((byte) => !WHITE_SPACE.includes(byte)) === "{".charCodeAt(0);
   try {

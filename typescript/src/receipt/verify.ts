@@ -1,8 +1,9 @@
 // receipts.md, Verification. The order of the checks is part of the specification.
+import { requireBigInt, requireId, requireType } from "../arguments.js";
 import { toHex, type Content } from "../bytes.js";
 import { isQuorum, validatorsHash, VoteKind, voteMessage, type Header, type Validator } from "../consensus.js";
 import { check, wellFormed } from "../errors.js";
-import type { Genesis } from "../genesis.js";
+import { requireGenesis, type Genesis } from "../genesis.js";
 import { isValidSignature, schemeNamed, type Scheme } from "../keys.js";
 import { checkClaim } from "./claims.js";
 import { readReceipt, type Claim, type Step } from "./form.js";
@@ -25,12 +26,20 @@ export function parsePin(text: string): Pin {
   return { height: BigInt(height), id: id.toLowerCase() };
 }
 
+function requirePin(pin: Pin): void {
+  requireType(typeof pin === "object" && pin !== null, "the pin", pin, "the result of parsePin, or a header");
+  requireBigInt("the height of the pin", pin.height);
+  requireId("the id of the pin", pin.id);
+}
+
 /**
  * Verifies a JSON or binary receipt, **whatever it is about**. Prefer `verifyKey` and its siblings, which also check
  * that the claim is the one you asked for.
  * @throws `ReceiptRefusedError`, or `UnsupportedSchemeError` if the chain uses Falcon
  */
 export function verifyAnyReceipt(genesis: Genesis, receipt: Content, pin?: Pin): Proven<{ claim: Claim }> {
+  requireGenesis(genesis);
+  if (pin !== undefined) requirePin(pin);
   const schemes = genesis.schemes.map(schemeNamed);
   const { checkpoint, steps, descent, claim, sealIsCorrect } = readReceipt(receipt);
   const isPinned = (header: Header) => header.height === pin?.height && header.id === pin.id;

@@ -1,19 +1,21 @@
+import { requireBytes } from "../arguments.js";
 import { toHex } from "../bytes.js";
 import { decodeHeader, type Header } from "../consensus.js";
-import { QuorateError, wellFormed } from "../errors.js";
 import { stringifyJson, type JsonObject } from "../json.js";
 import type { Pin } from "../receipt/verify.js";
-import { anyObject, bytes, map, openObject, type Shape } from "../shape.js";
+import { anyObject, bytes, map, openObject } from "../shape.js";
 import type { SignedTransaction } from "../transaction.js";
+import { TransportError } from "./errors.js";
+import { withFailover } from "./failover.js";
+import { Nodes, type NodeAddress } from "./nodes.js";
 import { submission, type Submission } from "./submission.js";
-import { subscribe, type Filter, type Notification, type SubscribeOptions } from "./subscription.js";
-import { post, readAnswer, writeRequest, type Endpoint } from "./transport.js";
+import { Subscription, type Filter, type Notification, type SubscribeOptions } from "./subscription.js";
 
-/** How to call a node. */
+/** How to call the nodes. */
 export interface ClientOptions {
-  /** An RPC token of this node. Beyond loopback, send it only over HTTPS. */
+  /** The RPC token of the only node. With several nodes, pass each as `{ url, token }`. */
   token?: string;
-  /** How long an answer may take, in addition to `waitMillis`; default 30,000. */
+  /** How long each answer of a node may take, in addition to `waitMillis`; default 30,000. */
   timeoutMillis?: number;
 }
 
@@ -45,70 +47,77 @@ export type About = { decision: string } | { key: string; table?: string } | { t
 const DEFAULT_WAIT_MILLIS = 30_000;
 const MAX_CLOCK_LEAD_MILLIS = 60_000n;
 
+const head = map(openObject({ header: map(bytes, decodeHeader) }), ({ header }) => header);
+
+/** The time from which a lifetime counts. A node that is far ahead counts as failed, so that the next one is asked. */
+const currentTime = map(head, ({ timeMillis }) => {
+  const now = BigInt(Date.now());
+  if (timeMillis > now + MAX_CLOCK_LEAD_MILLIS) {
+    const remedy = "set this machine's clock, or use another node";
+    throw new TransportError("malformed", `the node's time is over a minute ahead: ${remedy}`);
+  }
+  return timeMillis > now ? timeMillis : now;
+});
+
 /**
- * Calls one node, whose answers are unproven until you verify a receipt. Requests throw `RpcError` or `TransportError`,
- * and are never retried automatically.
+ * Calls nodes, whose answers are unproven until you verify a receipt. It stays with one node until that is unreachable,
+ * stale or overloaded, and then tries the next, unless this could apply a change twice. A request tries each node at
+ * most once, and then throws `RpcError` or `TransportError`.
  */
 export class Client {
-  readonly #endpoint: Endpoint;
+  readonly #nodes: Nodes;
 
-  constructor(url: string, { token, timeoutMillis = 30_000 }: ClientOptions = {}) {
-    wellFormed(/^https?:\/\//.test(url), "the node's URL must begin with http:// or https://");
-    this.#endpoint = { url: new URL(url), token: token?.trim(), timeoutMillis };
+  constructor(nodes: NodeAddress | readonly NodeAddress[], { token, timeoutMillis = 30_000 }: ClientOptions = {}) {
+    this.#nodes = new Nodes([nodes].flat(), token, timeoutMillis);
   }
 
   /** Calls any method of docs/reference/rpc.md. Integers in the result are `bigint`s. */
-  call(method: string, params: JsonObject = {}, options?: CallOptions): Promise<JsonObject> {
-    return this.#request(method, params, anyObject, options);
+  call(method: string, params: JsonObject = {}, { signal }: CallOptions = {}): Promise<JsonObject> {
+    return withFailover(this.#nodes, { method, params, result: anyObject, signal });
   }
 
   /** The node's latest final header. It is unproven, so do not use it as a pin. */
-  async head(options?: CallOptions): Promise<Header> {
-    const { header } = await this.#request("chain.head", {}, openObject({ header: map(bytes, decodeHeader) }), options);
-    return header;
+  head({ signal }: CallOptions = {}): Promise<Header> {
+    return withFailover(this.#nodes, { method: "chain.head", params: {}, result: head, signal });
   }
 
   /** An expiry for a new transaction (encodings.md, Submitting). The lifetime must be under an hour. */
-  async expiry(lifetimeMillis = 120_000, options?: CallOptions): Promise<bigint> {
-    const { timeMillis } = await this.head(options);
-    const now = BigInt(Date.now());
-    if (timeMillis > now + MAX_CLOCK_LEAD_MILLIS) {
-      throw new QuorateError("the node's time is over a minute ahead: set this machine's clock, or use another node");
-    }
-    return (timeMillis > now ? timeMillis : now) + BigInt(lifetimeMillis);
+  async expiry(lifetimeMillis = 120_000, { signal }: CallOptions = {}): Promise<bigint> {
+    const now = await withFailover(this.#nodes, { method: "chain.head", params: {}, result: currentTime, signal });
+    return now + BigInt(lifetimeMillis);
   }
 
   /** Submits a transaction and waits for it. **Check the status.** It is safe to repeat this at any node. */
-  submit(transaction: SignedTransaction, options: WaitOptions = {}): Promise<Submission> {
+  async submit(transaction: SignedTransaction, options: WaitOptions = {}): Promise<Submission> {
     const { waitMillis = DEFAULT_WAIT_MILLIS, signal } = options;
-    const params = { transaction: toHex(transaction.bytes), waitMillis };
-    return this.#request("tx.submit", params, submission, { waitMillis, signal });
+    requireBytes("the field bytes of the transaction", transaction.bytes);
+    return this.#status("tx.submit", { transaction: toHex(transaction.bytes), waitMillis }, { waitMillis, signal });
   }
 
   /** Waits for a transaction without submitting it. */
   wait({ id, expiryMillis }: Omit<SignedTransaction, "bytes">, options: WaitOptions = {}): Promise<Submission> {
     const { waitMillis = DEFAULT_WAIT_MILLIS, signal } = options;
-    const params = { id, expiryMillis, timeoutMillis: waitMillis };
-    return this.#request("tx.wait", params, submission, { waitMillis, signal });
+    return this.#status("tx.wait", { id, expiryMillis, timeoutMillis: waitMillis }, { waitMillis, signal });
   }
 
   /** Fetches an unverified receipt, as the text of a JSON file. */
   receipt(about: About, { pin, minHeight, consistency, signal }: ReceiptOptions = {}): Promise<string> {
     const params = { ...about, from: pin?.height, minHeight, consistency };
-    return this.#request("chain.receipt", params, map(anyObject, stringifyJson), { signal });
+    const result = map(anyObject, stringifyJson);
+    return withFailover(this.#nodes, { method: "chain.receipt", params, result, signal });
   }
 
   /**
-   * Streams events in order. The WebSocket opens when the loop begins, and closes when it ends. If the connection is
-   * lost, the loop gets the buffered events and then a `TransportError`: subscribe again `after` the last one.
+   * Streams events in order, each once. The WebSocket opens when the loop begins, and closes when it ends. If a node
+   * fails or is stale, the subscription resumes at the next. The loop throws if no node accepts the subscription, or
+   * none has served it for `retryMillis`.
    */
   subscribe(filter: Filter, options: SubscribeOptions): AsyncGenerator<Notification, void> {
-    return subscribe(this.#endpoint, filter, options);
+    return new Subscription(this.#nodes, filter, options).events();
   }
 
-  async #request<T>(method: string, params: JsonObject, result: Shape<T>, options: WaitOptions = {}): Promise<T> {
-    const timeoutMillis = this.#endpoint.timeoutMillis + (options.waitMillis ?? 0);
-    const answer = await post({ ...this.#endpoint, timeoutMillis }, writeRequest(method, params), options.signal);
-    return readAnswer(answer, openObject({ result })).result;
+  #status(method: string, params: JsonObject, options: WaitOptions): Promise<Submission> {
+    const isInconclusive = ({ status }: Submission) => ["pending", "pruned", "unknown"].includes(status);
+    return withFailover(this.#nodes, { method, params, result: submission, isInconclusive, ...options });
   }
 }

@@ -75,7 +75,7 @@ export class TransportError extends RequestError {
   constructor(
     readonly kind: "unavailable" | "timeout" | "denied" | "malformed",
     message: string,
-    options?: ErrorOptions,
+    options?: { cause?: unknown },
   ) {
     super(message, options);
     this.transient = kind === "unavailable" || kind === "timeout";

@@ -1,11 +1,13 @@
-import { base64Encode } from "@bufbuild/protobuf/wire";
-import { bytesOf, toHex } from "../bytes.js";
+import { requireBigInt, requireBytes, requireType } from "../arguments.js";
+import { toHex } from "../bytes.js";
 import { wellFormed } from "../errors.js";
 import type { JsonObject } from "../json.js";
 import { addressOf } from "../keys.js";
-import { anyObject, openObject, optional, uint31, uint63 } from "../shape.js";
-import { TransportError } from "./errors.js";
-import { readAnswer, timedOut, writeRequest, type Endpoint } from "./transport.js";
+import { RequestError, RpcCode, RpcError } from "./errors.js";
+import { mostHopeful } from "./failover.js";
+import type { Nodes } from "./nodes.js";
+import { stream, type Message } from "./stream.js";
+import type { Endpoint } from "./transport.js";
 
 /** Which events to receive: see docs/reference/rpc.md, Subscriptions. `sender` is a public key or its address. */
 export type Filter =
@@ -14,7 +16,7 @@ export type Filter =
   | { topic: "transactions"; sender: Uint8Array }
   | { topic: "events" | "calls"; module: string };
 
-/** The place of an event among those of one filter. */
+/** A place among the events of one filter. The index -1 is the place before the first event of a block. */
 export interface Position {
   height: bigint;
   index: number;
@@ -25,105 +27,152 @@ export interface Notification extends Position {
   event: JsonObject;
 }
 
-/** Begin with the block `fromHeight`, or resume `after` the last notification that you handled. */
+/** How far a subscription has come, on the node's word. The loop has handled all events up to this position. */
+export interface Progress extends Position {
+  /** Whether the node's newest block is too old, so that there may be events that it does not know of. */
+  stale: boolean;
+  /** The URL of the node. */
+  node: string;
+}
+
+/** Begin with the block `fromHeight`, or resume `after` the last notification or progress that you handled. */
 export type SubscribeOptions = ({ fromHeight: bigint } | { after: Position }) & {
+  /** Called between the events, about every five seconds, even if there are none. The loop waits for its promise. */
+  onProgress?: (progress: Progress) => unknown;
+  /** How long to keep trying while every node is unreachable or stale; default 60,000. It may be `Infinity`. */
+  retryMillis?: number;
   /** How many unread events to hold; default 1,000. Later ones are fetched again once these are read. */
   bufferSize?: number;
   /** Ends the iteration, which throws the signal's reason. */
   signal?: AbortSignal;
 };
 
-/** The buffer is also full at this length of its messages, since a single one may have megabytes. */
-const MAX_BUFFERED_LENGTH = 8 * 2 ** 20;
+const FIRST_PAUSE_MILLIS = 100;
+const MAX_PAUSE_MILLIS = 5000;
 
-const incoming = openObject({ params: optional(openObject({ height: uint63, index: uint31, event: anyObject })) });
+/** Follows one filter across connections and nodes. */
+export class Subscription {
+  readonly #nodes: Nodes;
+  readonly #params: JsonObject;
+  readonly #options: SubscribeOptions;
+  #position: Position;
+  /** Who claims that the chain has reached the position. Nobody does for `fromHeight`, which may be in the future. */
+  #source: string | undefined;
+  #wasAccepted = false;
+  /** Since when no node has served the subscription, and how long to pause before they are all tried again. */
+  #outage: { since: number; pauseMillis: number } | undefined;
 
-export async function* subscribe(
-  endpoint: Endpoint,
-  filter: Filter,
-  options: SubscribeOptions,
-): AsyncGenerator<Notification, void> {
-  const { bufferSize = 1000, signal } = options;
-  wellFormed(bufferSize >= 1, "bufferSize must be at least 1");
-  let position = "after" in options ? options.after : { height: options.fromHeight, index: -1 };
-  // The WebSocket API has no backpressure. So a full buffer ends its connection, and the next one resumes.
-  while (true) {
-    for await (const notification of untilFull(endpoint, filter, position, bufferSize, signal)) {
-      position = { height: notification.height, index: notification.index };
-      yield notification;
+  constructor(nodes: Nodes, filter: Filter, options: SubscribeOptions) {
+    wellFormed((options.bufferSize ?? 1) >= 1, "bufferSize must be at least 1");
+    wellFormed((options.retryMillis ?? 0) >= 0, "retryMillis must be at least 0");
+    if ("sender" in filter) requireBytes("the sender", filter.sender);
+    const { height, index } = "after" in options ? options.after : { height: options.fromHeight, index: -1 };
+    requireBigInt("the height at which to begin", height);
+    requireType(Number.isInteger(index), "the index of the position", index, "an integer as a number");
+    this.#nodes = nodes;
+    this.#params = { ...filter, sender: "sender" in filter ? toHex(addressOf(filter.sender)) : undefined };
+    this.#options = options;
+    this.#position = { height, index };
+    this.#source = "after" in options ? "the option after" : undefined;
+  }
+
+  async *events(): AsyncGenerator<Notification, void> {
+    const { retryMillis = 60_000, signal } = this.#options;
+    while (true) {
+      const failures = new Map<Endpoint, RequestError>();
+      for (const node of this.#nodes.inFailoverOrder()) {
+        const failure = yield* this.#untilFailure(node);
+        this.#nodes.avoid(node);
+        // This node has served the subscription, so the earlier failures of the others may be long past.
+        if (!this.#outage) failures.clear();
+        this.#outage ??= { since: performance.now(), pauseMillis: FIRST_PAUSE_MILLIS };
+        failures.set(node, failure);
+      }
+      const outage = this.#outage!;
+      if (failures.size === this.#nodes.inFailoverOrder().length) {
+        const failure = mostHopeful([...failures.values()]);
+        // A WebSocket does not say why it could not connect, so a wrong URL or token would otherwise be retried.
+        if (!failure.transient || !this.#wasAccepted || performance.now() - outage.since >= retryMillis) throw failure;
+      }
+      // The random part keeps the subscribers of a node that restarts from all returning at the same moment.
+      await pause(outage.pauseMillis * (0.5 + Math.random() / 2), signal);
+      outage.pauseMillis = Math.min(2 * outage.pauseMillis, MAX_PAUSE_MILLIS);
     }
+  }
+
+  /** Delivers the events of one node, and returns why it can deliver no more. */
+  async *#untilFailure(node: Endpoint): AsyncGenerator<Notification, RequestError> {
+    const { bufferSize = 1000, onProgress, signal } = this.#options;
+    const isNew = (event: Position) => isAfter(event, this.#position);
+    while (true) {
+      signal?.throwIfAborted();
+      const params = { ...this.#params, fromHeight: this.#position.height };
+      const messages = stream(node, { params, isNew, bufferSize, signal });
+      try {
+        while (true) {
+          // Only the node's errors are failures. Those of `onProgress` end the loop, whatever their type.
+          const { value: message } = await messages.next().catch(asFailure);
+          if (message instanceof RequestError) return message;
+          if (!message) break;
+          this.#wasAccepted = true;
+          if (message.kind === "event" && this.#advance(message, node)) {
+            this.#outage = undefined;
+            yield { ...this.#position, event: message.event };
+          } else if (message.kind === "progress") {
+            this.#advance({ height: message.nextHeight, index: -1 }, node);
+            await onProgress?.({ ...this.#position, stale: message.stale, node: node.url.href });
+            const failure = this.#judge(message, node);
+            if (failure) return failure;
+            this.#outage = undefined;
+          }
+        }
+      } finally {
+        await messages.return();
+      }
+    }
+  }
+
+  /** False if the subscription has been there already. */
+  #advance({ height, index }: Position, node: Endpoint): boolean {
+    if (!isAfter({ height, index }, this.#position)) return false;
+    this.#position = { height, index };
+    this.#source = node.url.host;
+    return true;
+  }
+
+  /** Why to leave a node that has sent all the events that it has. */
+  #judge({ height, stale }: Extract<Message, { kind: "progress" }>, { url }: Endpoint): RequestError | undefined {
+    const needed = this.#position.height - 1n;
+    if (height > needed) return undefined;
+    if (stale) {
+      const remedy = "use another node, or check whether the chain has halted";
+      return new RpcError(RpcCode.STALE, `${url.host} has no recent block after block ${height}: ${remedy}`);
+    }
+    if (height === needed || !this.#source) return undefined;
+    // A position that a dishonest node has invented would otherwise make the subscription wait for ever.
+    const problem = `${url.host} is at block ${height}, but according to ${this.#source} block ${needed} is final`;
+    return new RpcError(RpcCode.STALE, `${problem}: if no node has that block, subscribe from an earlier position`);
   }
 }
 
-async function* untilFull(endpoint: Endpoint, filter: Filter, after: Position, capacity: number, signal?: AbortSignal) {
-  // Node.js has a WebSocket of its own only from version 22.
-  const Socket = globalThis.WebSocket ?? (await import("ws")).default;
-  const { url, token, timeoutMillis } = endpoint;
-  const protocols = token ? ["quorate", `bearer.${base64Encode(bytesOf(token), "url")}`] : [];
-  const socket = new Socket(url.href.replace(/^http/, "ws"), protocols);
-  const buffer: { notification: Notification; length: number }[] = [];
-  let bufferedLength = 0;
-  let ending: { error?: unknown } | undefined;
-  let wake = () => {};
-
-  // A quiet topic looks like a dead connection, unless the node is asked something.
-  let awaitsAnswer = true;
-  const heartbeat = setInterval(() => {
-    if (awaitsAnswer) return end(timedOut(endpoint));
-    awaitsAnswer = true;
-    socket.send(writeRequest("chain.head", {}));
-  }, timeoutMillis);
-
-  function end(error?: unknown): void {
-    if (ending) return;
-    ending = { error };
-    clearInterval(heartbeat);
-    socket.onmessage = null;
-    socket.close();
-    wake();
-  }
-
-  function lost(what: string): void {
-    end(new TransportError("unavailable", `the WebSocket to ${url.host} ${what}`));
-  }
-
-  const sender = "sender" in filter ? toHex(addressOf(filter.sender)) : undefined;
-  socket.onopen = () => socket.send(writeRequest("subscribe", { ...filter, sender, fromHeight: after.height }));
-  socket.onerror = () => lost("failed: check the URL, the token and, in a browser, the node's --rpc-origins");
-  socket.onclose = ({ code }) => lost(`closed with status ${code}: subscribe again after the last event`);
-  socket.onmessage = ({ data }) => {
-    awaitsAnswer = false;
-    try {
-      const { params } = readAnswer(data, incoming);
-      if (!params || !isAfter(params, after)) return;
-      if (buffer.length >= capacity || bufferedLength >= MAX_BUFFERED_LENGTH) return end();
-      buffer.push({ notification: params, length: data.length });
-      bufferedLength += data.length;
-      after = { height: params.height, index: params.index };
-      wake();
-    } catch (error) {
-      end(error);
-    }
-  };
-
-  const cancel = () => end();
-  signal?.addEventListener("abort", cancel);
-  try {
-    while (true) {
-      signal?.throwIfAborted();
-      const next = buffer.shift();
-      bufferedLength -= next?.length ?? 0;
-      if (next) yield next.notification;
-      else if (ending?.error) throw ending.error;
-      else if (ending) return;
-      else await new Promise<void>((resolve) => (wake = resolve));
-    }
-  } finally {
-    signal?.removeEventListener("abort", cancel);
-    end();
-  }
+function asFailure(error: unknown): { value: RequestError } {
+  if (error instanceof RequestError) return { value: error };
+  throw error;
 }
 
 function isAfter(a: Position, b: Position): boolean {
   return a.height > b.height || (a.height === b.height && a.index > b.index);
+}
+
+/** Ends early if the signal is aborted. */
+function pause(millis: number, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(done, signal?.aborted ? 0 : millis);
+    signal?.addEventListener("abort", done);
+    function done(): void {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", done);
+      resolve();
+    }
+  });
 }

@@ -2,7 +2,7 @@ import { MIB, type Content } from "../bytes.js";
 import { messageOf } from "../errors.js";
 import { parseJson, stringifyJson, type JsonObject } from "../json.js";
 import { anyObject, int32, openObject, optional, text, type Shape } from "../shape.js";
-import { RpcError, TransportError } from "./errors.js";
+import { RequestError, RpcError, TransportError } from "./errors.js";
 
 export interface Endpoint {
   url: URL;
@@ -27,7 +27,7 @@ export function readAnswer<T>(content: Content, shape: Shape<T>): T {
     if (error) throw new RpcError(error.code, error.message, error.data);
     return shape(json, "answer");
   } catch (cause) {
-    if (cause instanceof RpcError) throw cause;
+    if (cause instanceof RequestError) throw cause;
     throw new TransportError("malformed", `${messageOf(cause)}: check that the URL is a node's RPC port`, { cause });
   }
 }

@@ -1,27 +1,12 @@
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { createServer, type RequestListener } from "node:http";
-import type { AddressInfo } from "node:net";
+import type { RequestListener } from "node:http";
+import { json } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
-import { WebSocketServer, type WebSocket } from "ws";
-import { Client, RpcCode, toHex, type ClientOptions } from "@quorate/client";
+import { inspect } from "node:util";
+import { Client, RpcCode, toHex } from "@quorate/client";
+import { answer, serve } from "../servers.js";
 
 const TRANSACTION = { id: "00", expiryMillis: 1n, bytes: Uint8Array.of(1) };
-const BLOCKS = { topic: "blocks" } as const;
-
-async function serve(t: TestContext, listener?: RequestListener, options?: ClientOptions) {
-  const server = createServer(listener).listen(0, "127.0.0.1");
-  await once(server, "listening");
-  t.after(() => {
-    server.close();
-    server.closeAllConnections();
-  });
-  return { server, client: new Client(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, options) };
-}
-
-function answer(json: object): RequestListener {
-  return (_, response) => response.end(JSON.stringify(json));
-}
 
 function refusal(code: string): RequestListener {
   return answer({ error: { code: -32001, message: "no", data: { code } } });
@@ -74,97 +59,96 @@ test("a node far in the future cannot set the expiry", async (t) => {
   await assert.rejects(client.expiry(), /ahead/);
 });
 
-async function serveEvents(
-  t: TestContext,
-  subscribed: (socket: WebSocket, from: number) => void,
-  options?: ClientOptions,
-) {
-  const { server, client } = await serve(t, undefined, options);
-  const sockets = new WebSocketServer({ server }).on("connection", (socket) => {
-    socket.once("message", (data) => subscribed(socket, JSON.parse(String(data)).params.fromHeight));
-  });
-  return { client, sockets };
-}
-
-/** Sends three events for each block up to height 2. */
-function replay(socket: WebSocket, from: number): void {
-  for (let height = from; height <= 2; height++) {
-    for (const index of [0, 1, 2]) socket.send(JSON.stringify({ params: { height, index, event: {} } }));
+test("a password in a URL is refused, and not repeated", () => {
+  for (const url of ["http://ann:secret@node:9944", "http://secret@node", "http://ann:secret@", "ann:secret@node"]) {
+    const isDiscreet = (error: Error) => error.name === "FormatError" && !inspect(error).includes("secret");
+    assert.throws(() => new Client(url), isDiscreet);
   }
-}
-
-test("a full buffer closes the connection, and no event is lost or repeated", async (t) => {
-  let firstClosed: Promise<unknown> | undefined;
-  const { client } = await serveEvents(t, (socket, from) => {
-    firstClosed ??= once(socket, "close");
-    replay(socket, from);
-  });
-  const seen = [];
-  for await (const { height, index } of client.subscribe(BLOCKS, { fromHeight: 1n, bufferSize: 1 })) {
-    await firstClosed;
-    if (seen.push(`${height}.${index}`) === 6) break;
-  }
-  assert.deepEqual(seen, ["1.0", "1.1", "1.2", "2.0", "2.1", "2.2"]);
+  assert.throws(() => new Client(["http://a", { url: "http://ann:secret@b" }]), /pass a token instead/);
 });
 
-test("a few long events fill the buffer too", { timeout: 60_000 }, async (t) => {
-  let closed: Promise<unknown> | undefined;
-  const event = { text: "x".repeat(2 ** 20) };
-  const { client } = await serveEvents(
+test("a token goes only to its own node", async (t) => {
+  const seen: unknown[] = [];
+  const refuse: RequestListener = ({ headers }, response) => {
+    seen.push(headers.authorization);
+    response.writeHead(503).end();
+  };
+  const [a, b] = [await serve(t, refuse), await serve(t, refuse)];
+  await assert.rejects(new Client([{ url: a.url, token: "a" }, b.url]).call("kv.get"));
+  assert.deepEqual(seen, ["Bearer a", undefined]);
+  assert.throws(() => new Client([a.url, b.url], { token: "a" }), /a token is for one node/);
+});
+
+const STALE = { error: { code: RpcCode.STALE, message: "stale" } };
+const EXPIRED = { result: { status: "EXPIRED" } };
+
+/** A client of nodes that answer the methods that they are given, and drop the connection for `null`. */
+async function clientOf(t: TestContext, ...nodes: Record<string, object | null>[]) {
+  const calls: string[] = [];
+  const urls = [];
+  for (const [i, answers] of nodes.entries()) {
+    const { url } = await serve(t, async (request, response) => {
+      const { method, params } = (await json(request)) as { method: string; params: object };
+      calls.push(`${i} ${method}${"minHeight" in params ? " minHeight" : ""}`);
+      if (answers[method] === null) response.destroy();
+      else response.end(JSON.stringify(answers[method] ?? { result: {} }));
+    });
+    urls.push(url);
+  }
+  return { client: new Client(urls), calls };
+}
+
+test("a read passes over nodes that are unreachable or stale, and the client stays with the next", async (t) => {
+  const { client, calls } = await clientOf(t, { "kv.get": null }, { "kv.get": STALE }, {});
+  await client.call("kv.get");
+  await client.call("kv.get");
+  assert.deepEqual(calls, ["0 kv.get", "1 kv.get", "2 kv.get", "2 kv.get"]);
+});
+
+test("an error that every node would give is not retried", async (t) => {
+  const spent = { error: { code: -32001, message: "no", data: { code: "BUDGET_EXHAUSTED" } } };
+  const { client, calls } = await clientOf(
     t,
-    (socket) => {
-      closed = once(socket, "close");
-      for (let index = 0; index < 12; index++) socket.send(JSON.stringify({ params: { height: 1, index, event } }));
-    },
-    { timeoutMillis: 120_000 },
+    { "kv.get": { error: { code: -32003, message: "no" } }, "tx.submit": spent },
+    {},
   );
-  await client.subscribe(BLOCKS, { fromHeight: 1n }).next();
-  await closed;
+  await assert.rejects(client.call("kv.get"), { code: RpcCode.NOT_FOUND });
+  await assert.rejects(client.submit(TRANSACTION), { code: RpcCode.TRANSACTION_REFUSED });
+  assert.deepEqual(calls, ["0 kv.get", "0 system.get_state", "0 tx.submit"]);
 });
 
-test("an event that the node repeats is delivered once", async (t) => {
-  const { client } = await serveEvents(t, (socket, from) => {
-    replay(socket, from);
-    replay(socket, from);
-    socket.close(1013);
-  });
-  const seen: number[] = [];
-  await assert.rejects(async () => {
-    for await (const { index } of client.subscribe(BLOCKS, { fromHeight: 2n })) seen.push(index);
-  });
-  assert.deepEqual(seen, [0, 1, 2]);
+test("a call for which the node signs avoids a stale node, and is never sent twice", async (t) => {
+  const { client, calls } = await clientOf(t, { "system.get_state": STALE }, { "kv.put": null }, {});
+  await assert.rejects(client.call("kv.put"), { kind: "unavailable" });
+  assert.deepEqual(calls, ["0 system.get_state", "1 system.get_state", "1 kv.put"]);
 });
 
-test("a subscription resumes within a block, and yields its events before a lost connection", async (t) => {
-  const { client } = await serveEvents(t, (socket, from) => {
-    replay(socket, from);
-    socket.close(1013);
-  });
-  const events = client.subscribe(BLOCKS, { after: { height: 2n, index: 1 } });
-  assert.deepEqual((await events.next()).value, { height: 2n, index: 2, event: {} });
-  await assert.rejects(events.next(), { kind: "unavailable", message: /1013/ });
+test("a signed transaction is submitted to the next node", async (t) => {
+  const { client } = await clientOf(t, { "tx.submit": null }, { "tx.submit": EXPIRED });
+  assert.deepEqual(await client.submit(TRANSACTION), { status: "expired" });
 });
 
-test("a subscription reports the node's refusal", async (t) => {
-  const { client } = await serveEvents(t, (socket) => socket.send('{"error":{"code":-32010,"message":"no"}}'));
-  await assert.rejects(client.subscribe(BLOCKS, { fromHeight: 1n }).next(), { code: RpcCode.TOO_MANY_SUBSCRIPTIONS });
+test("a refusal does not hide that an earlier node may have accepted the transaction", async (t) => {
+  const { client } = await clientOf(
+    t,
+    { "tx.submit": null },
+    { "tx.submit": { error: { code: -32001, message: "no" } } },
+  );
+  await assert.rejects(client.submit(TRANSACTION), { kind: "unavailable", transient: true });
 });
 
-test("a subscription reports a refused handshake", async (t) => {
-  const { client } = await serve(t, (_, response) => response.writeHead(401).end());
-  await assert.rejects(client.subscribe(BLOCKS, { fromHeight: 1n }).next(), /token/);
+test("a transaction that stays pending is repeated at another node", async (t) => {
+  const { client } = await clientOf(t, { "tx.submit": { result: { status: "PENDING" } } }, { "tx.submit": EXPIRED });
+  assert.deepEqual(await client.submit(TRANSACTION), { status: "pending" });
+  assert.deepEqual(await client.submit(TRANSACTION), { status: "expired" });
 });
 
-test("a subscription notices a node that falls silent", async (t) => {
-  const { client } = await serveEvents(t, (socket) => socket.send('{"result":{}}'), { timeoutMillis: 100 });
-  await assert.rejects(client.subscribe(BLOCKS, { fromHeight: 1n }).next(), { kind: "timeout" });
-});
-
-test("a subscription offers the token, and a signal closes it", async (t) => {
-  const controller = new AbortController();
-  const { client, sockets } = await serveEvents(t, () => controller.abort(new Error("enough")), { token: "????" });
-  const next = client.subscribe(BLOCKS, { fromHeight: 1n, signal: controller.signal }).next();
-  const [socket, request] = await once(sockets, "connection");
-  assert.match(request.headers["sec-websocket-protocol"], /^quorate, ?bearer\.Pz8_Pw$/);
-  await Promise.all([assert.rejects(next, /enough/), once(socket, "close")]);
+test("a node that reports a huge height or time does not block the client", async (t) => {
+  const header = (fill: number) => ({ result: { header: toHex(new Uint8Array(268).fill(fill)) } });
+  const liar = { "kv.get": { result: { asOf: { height: 2 ** 52 } } }, "chain.head": header(1) };
+  const { client, calls } = await clientOf(t, liar, { "chain.head": header(0) });
+  await client.call("kv.get");
+  assert.ok((await client.expiry(0)) <= Date.now());
+  await client.call("kv.get");
+  assert.equal(calls.at(-1), "1 kv.get");
 });

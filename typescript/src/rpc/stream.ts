@@ -1,0 +1,125 @@
+// One WebSocket with one subscription (rpc.md, Subscriptions).
+import { base64Encode } from "@bufbuild/protobuf/wire";
+import NodeWebSocket from "ws";
+import { bytesOf } from "../bytes.js";
+import type { JsonObject } from "../json.js";
+import { anyObject, boolean, openObject, optional, text, uint31, uint63, type Shape } from "../shape.js";
+import { TransportError } from "./errors.js";
+import { readAnswer, timedOut, writeRequest, type Endpoint } from "./transport.js";
+
+export type Message =
+  | { kind: "accepted" }
+  | { kind: "event"; height: bigint; index: number; event: JsonObject }
+  | { kind: "progress"; nextHeight: bigint; height: bigint; stale: boolean };
+
+export interface StreamOptions {
+  /** The parameters of `subscribe`. */
+  params: JsonObject;
+  /** Events that were delivered before take no room in the buffer, or else they could fill it on every connection. */
+  isNew(event: { height: bigint; index: number }): boolean;
+  bufferSize: number;
+  signal?: AbortSignal;
+}
+
+/** The buffer is also full at this length of its messages, since a single one may have megabytes. */
+const MAX_BUFFERED_LENGTH = 8 * 2 ** 20;
+/** A node reports progress at least this often. */
+const PROGRESS_INTERVAL_MILLIS = 5000;
+
+const envelope = openObject({ method: optional(text), result: optional(anyObject) });
+const event = openObject({ params: openObject({ height: uint63, index: uint31, event: anyObject }) });
+const progress = openObject({ params: openObject({ nextHeight: uint63, height: uint63, stale: boolean }) });
+
+/** A later release may add other notifications. */
+const incoming: Shape<Message | undefined> = (json, path) => {
+  const { method, result } = envelope(json, path);
+  if (method === "subscription") return { kind: "event", ...event(json, path).params };
+  if (method === "progress") return { kind: "progress", ...progress(json, path).params };
+  return result && { kind: "accepted" };
+};
+
+/**
+ * The WebSocket API has no backpressure, so a full buffer closes the connection, and the stream then ends normally
+ * after the buffered messages. If the connection fails, the stream throws after them.
+ */
+export async function* stream(endpoint: Endpoint, options: StreamOptions): AsyncGenerator<Message, void> {
+  const { params, isNew, bufferSize, signal } = options;
+  const { url, token, timeoutMillis } = endpoint;
+  const request = writeRequest("subscribe", params);
+  // Node.js has a WebSocket of its own only from version 22.
+  const Socket = globalThis.WebSocket ?? NodeWebSocket;
+  const protocols = token ? ["quorate", `bearer.${base64Encode(bytesOf(token), "url")}`] : [];
+  const socket = new Socket(url.href.replace(/^http/, "ws"), protocols);
+  const buffer: { message: Message; length: number }[] = [];
+  let bufferedEvents = 0;
+  let bufferedLength = 0;
+  let ending: { error?: unknown } | undefined;
+  let wake = () => {};
+  let silence: ReturnType<typeof setTimeout> | undefined;
+
+  function expectMessageWithin(millis: number): void {
+    clearTimeout(silence);
+    silence = setTimeout(() => end(timedOut({ ...endpoint, timeoutMillis: millis })), millis);
+  }
+
+  function end(error?: unknown): void {
+    if (ending) return;
+    ending = { error };
+    clearTimeout(silence);
+    socket.onmessage = null;
+    socket.close();
+    wake();
+  }
+
+  function lost(what: string): void {
+    end(new TransportError("unavailable", `the WebSocket to ${url.host} ${what}`));
+  }
+
+  function add(message: Message, length: number): void {
+    if (message.kind === "event") {
+      if (!isNew(message)) return;
+      if (bufferedEvents >= bufferSize || bufferedLength >= MAX_BUFFERED_LENGTH) return end();
+      bufferedEvents++;
+      bufferedLength += length;
+    } else if (buffer.length > 0 && buffer.at(-1)!.message.kind !== "event") {
+      // Only the latest of these matters, so they cannot fill the buffer.
+      buffer.pop();
+    }
+    buffer.push({ message, length });
+    wake();
+  }
+
+  expectMessageWithin(timeoutMillis);
+  socket.onopen = () => socket.send(request);
+  socket.onerror = () => lost("failed: check the URL, the token and, in a browser, the node's --rpc-origins");
+  socket.onclose = ({ code }) => lost(`closed with status ${code}: retry later, or use another node`);
+  socket.onmessage = ({ data }) => {
+    expectMessageWithin(PROGRESS_INTERVAL_MILLIS + timeoutMillis);
+    try {
+      const message = readAnswer(data, incoming);
+      if (message) add(message, data.length);
+    } catch (error) {
+      end(error);
+    }
+  };
+
+  const cancel = () => end();
+  signal?.addEventListener("abort", cancel);
+  try {
+    while (true) {
+      signal?.throwIfAborted();
+      const next = buffer.shift();
+      if (next?.message.kind === "event") {
+        bufferedEvents--;
+        bufferedLength -= next.length;
+      }
+      if (next) yield next.message;
+      else if (ending?.error) throw ending.error;
+      else if (ending) return;
+      else await new Promise<void>((resolve) => (wake = resolve));
+    }
+  } finally {
+    signal?.removeEventListener("abort", cancel);
+    end();
+  }
+}

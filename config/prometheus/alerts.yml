@@ -36,24 +36,27 @@ groups:
           summary: "the validator {{ $labels.instance }} gets no signatures: {{ $labels.reason }}"
           description: "Run quorate diagnose against that node, and read the signer's log. The node resumes by itself."
 
+      # Every node reports on every validator. The maximum makes one alert of these reports.
       - alert: ValidatorMissing
-        expr: consensus_validator_silence_seconds > 30 or increase(consensus_vote_missing_total[1m]) > 10
+        expr: max by (job, validator) (consensus_validator_silence_seconds) > 30 or max by (job, validator) (increase(consensus_vote_missing_total[1m])) > 10
         for: 30s
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} is missing votes from {{ $labels.validator }}"
+          summary: "votes of the validator {{ $labels.validator }} are missing"
           description: "Run quorate diagnose against that validator to see whether it is signing. If it does not respond, it is down."
 
       - alert: EvidenceSeen
-        expr: increase(byzantine_nodes_detected_total[10m]) > 0
+        expr: max by (job, reason) (increase(byzantine_nodes_detected_total[10m])) > 0
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} detected validator misbehaviour: {{ $labels.reason }}"
+          summary: "a validator has misbehaved: {{ $labels.reason }}"
+          description: "Run quorate forensics, which names the validator."
 
+      # Other Java programs export the same disk metrics, and only a node has quorate_build_info.
       - alert: DiskFilling
-        expr: disk_free_bytes / disk_total_bytes < 0.1 or (predict_linear(disk_free_bytes[6h], 86400) < 0 and disk_free_bytes offset 6h)
+        expr: (disk_free_bytes / disk_total_bytes < 0.1 or (predict_linear(disk_free_bytes[6h], 86400) < 0 and disk_free_bytes offset 6h)) and on (job, instance) quorate_build_info
         for: 5m
         labels:
           severity: warning
@@ -86,7 +89,7 @@ groups:
           description: "Validators delay their vote on a block more than 2 s ahead of their clock. Check NTP on this machine."
 
       - alert: ValidatorClockDrift
-        expr: max by (validator) (abs(validator_clock_offset_seconds)) > 1
+        expr: max by (job, validator) (abs(validator_clock_offset_seconds)) > 1
         for: 1m
         labels:
           severity: warning

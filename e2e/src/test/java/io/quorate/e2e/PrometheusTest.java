@@ -116,13 +116,33 @@ class PrometheusTest {
     }
 
     private static List<String> dashboard() throws IOException {
-        List<String> expressions = new ArrayList<>();
-        Rpc.JSON
-                .readTree(Files.readString(CONFIG.resolve("grafana").resolve("quorate.json")))
-                .findValues("expr")
-                .forEach(expression -> expressions.add(expression.asText()));
+        List<String> expressions = queries(panels());
         assertThat(expressions).hasSizeGreaterThan(20);
         return expressions;
+    }
+
+    private static JsonNode panels() throws IOException {
+        return Rpc.JSON
+                .readTree(Files.readString(CONFIG.resolve("grafana").resolve("quorate.json")))
+                .path("panels");
+    }
+
+    /** The queries as Grafana sends them when all nodes are selected. */
+    private static List<String> queries(JsonNode panels) {
+        return panels.findValuesAsText("expr").stream()
+                .map(query -> query.replace("$job", "quorate")
+                        .replace("$instance", ".+")
+                        .replace("$__rate_interval", "1m"))
+                .toList();
+    }
+
+    private static String firstQueryOf(String title) throws IOException {
+        for (JsonNode panel : panels()) {
+            if (panel.path("title").asText().startsWith(title)) {
+                return queries(panel).get(0);
+            }
+        }
+        throw new AssertionError("there is no panel " + title);
     }
 
     private static List<String> alerts() throws IOException {
@@ -386,7 +406,61 @@ class PrometheusTest {
         assertThat(rules.out() + config.out()).contains("SUCCESS").doesNotContain("FAILED");
     }
 
-    /** One disk is nearly full. The other has lost space quickly, but only for minutes. */
+    @Test
+    void thePanelsForUpSigningAndTransactionsShowEveryNode() throws Exception {
+        int[] calls = {0};
+        for (String panel : List.of("Up", "Signing", "Transactions finalized")) {
+            String query = URLEncoder.encode(firstQueryOf(panel) + " > 0", StandardCharsets.UTF_8);
+            Await.until("three lines in the panel " + panel, this::state, () -> {
+                var unused = services.members()
+                        .get(0)
+                        .client()
+                        .result("kv.put", Map.of("key", "panel-" + calls[0]++, "value", "x"));
+                try {
+                    return data("/api/v1/query?query=" + query).path("result").size() == 3;
+                } catch (IOException e) {
+                    throw new AssertionError(state(), e);
+                }
+            });
+        }
+    }
+
+    /** Two nodes see the same failures of dave, and the disk of one of them is slow. */
+    @Test
+    void panelsCountAnEventOnceAndNameTheSlowDisk() throws Exception {
+        String promtool = Programs.require("promtool", INSTALL).toString();
+        Path ruleTest = Files.writeString(directory.resolve("panels.yml"), """
+                tests:
+                  - interval: 15s
+                    input_series:
+                      - {series: 'consensus_vote_missing_total{job="quorate",instance="a",validator="dave"}', values: 0+15x8}
+                      - {series: 'consensus_vote_missing_total{job="quorate",instance="b",validator="dave"}', values: 0+15x8}
+                      - {series: 'consensus_skipped_views_total{job="quorate",instance="a",leader="dave"}', values: 0+15x8}
+                      - {series: 'consensus_skipped_views_total{job="quorate",instance="b",leader="dave"}', values: 0+15x8}
+                      - {series: 'storage_sync_seconds_bucket{job="quorate",instance="a",le="1"}', values: 0+15x8}
+                      - {series: 'storage_sync_seconds_bucket{job="quorate",instance="a",le="5"}', values: 0+15x8}
+                      - {series: 'storage_sync_seconds_bucket{job="quorate",instance="a",le="+Inf"}', values: 0+15x8}
+                      - {series: 'storage_sync_seconds_bucket{job="quorate",instance="b",le="1"}', values: 0x8}
+                      - {series: 'storage_sync_seconds_bucket{job="quorate",instance="b",le="5"}', values: 0+15x8}
+                      - {series: 'storage_sync_seconds_bucket{job="quorate",instance="b",le="+Inf"}', values: 0+15x8}
+                    promql_expr_test:
+                      - {expr: 'round(%s)', eval_time: 2m, exp_samples: [{labels: '{validator="dave"}', value: 60}]}
+                      - {expr: 'round(%s)', eval_time: 2m, exp_samples: [{labels: '{leader="dave"}', value: 60}]}
+                      - expr: '%s'
+                        eval_time: 2m
+                        exp_samples: [{labels: '{instance="a"}', value: 0.5}, {labels: '{instance="b"}', value: 3}]
+                """.formatted(
+                        firstQueryOf("Missed votes"), firstQueryOf("Views skipped"), firstQueryOf("Storage sync")));
+
+        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+
+    /**
+     * One disk is nearly full. The other has lost space quickly, but only for minutes. A third belongs to another program.
+     * What two nodes report about one validator is one alert.
+     */
     @Test
     void alertsNameASilencedValidatorAFullDiskAndAWrongClock() throws Exception {
         String promtool = Programs.require("promtool", INSTALL).toString();
@@ -399,6 +473,13 @@ class PrometheusTest {
                       - {series: 'consensus_signing{instance="b",reason="silenced"}', values: 0x10}
                       - {series: 'consensus_signing{instance="c",reason="signer_slow"}', values: _x9 0 0}
                       - {series: 'consensus_validator_silence_seconds{instance="a",validator="b"}', values: 0+60x10}
+                      - {series: 'consensus_validator_silence_seconds{instance="c",validator="b"}', values: 0+60x10}
+                      - {series: 'byzantine_nodes_detected_total{instance="a",reason="Collusion"}', values: 0x7 1 1 1}
+                      - {series: 'byzantine_nodes_detected_total{instance="c",reason="Collusion"}', values: 0x7 1 1 1}
+                      - {series: 'quorate_build_info{instance="a"}', values: 1x10}
+                      - {series: 'quorate_build_info{instance="b"}', values: 1x10}
+                      - {series: 'disk_total_bytes{instance="shop"}', values: 100x10}
+                      - {series: 'disk_free_bytes{instance="shop"}', values: 5x10}
                       - {series: 'disk_total_bytes{instance="a"}', values: 100x10}
                       - {series: 'disk_total_bytes{instance="b"}', values: 100x10}
                       - {series: 'disk_free_bytes{instance="a"}', values: 39-1x10}
@@ -414,7 +495,8 @@ class PrometheusTest {
                         exp_samples:
                           - {labels: '{alertname="ValidatorDoesNotSign",instance="b",reason="silenced"}', value: 1}
                           - {labels: '{alertname="SignerFails",instance="c",reason="signer_slow"}', value: 1}
-                          - {labels: '{alertname="ValidatorMissing",instance="a",validator="b"}', value: 1}
+                          - {labels: '{alertname="ValidatorMissing",validator="b"}', value: 1}
+                          - {labels: '{alertname="EvidenceSeen",reason="Collusion"}', value: 1}
                           - {labels: '{alertname="DatabaseDamaged",instance="b"}', value: 1}
                           - {labels: '{alertname="DiskStalled",instance="a"}', value: 1}
                           - {labels: '{alertname="DiskFilling",instance="b"}', value: 1}

@@ -40,6 +40,9 @@ public final class ResourceScope {
         HOST,
         CONNECTION;
 
+        /** The levels that {@link ResourceScope#branch} can return. */
+        public static final List<Level> BRANCHES = List.of(NODE, MEMBERS, OPERATOR, PUBLIC, HANDSHAKES);
+
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }

@@ -41,7 +41,7 @@ public final class Instrumentation implements AutoCloseable {
         this.metrics = new NodeMetrics(disk);
     }
 
-    /** Registers the validators of a new set, so that their missed votes are counted from zero. */
+    /** Registers the validators of a new set, so that their counters start at zero. */
     public void validatorsChanged(ValidatorSet set) {
         names.of(set).forEach(metrics::validatorKnown);
     }
@@ -95,6 +95,7 @@ public final class Instrumentation implements AutoCloseable {
 
     /** Wraps the signature scheme to count verifications. */
     public SignatureScheme counted(SignatureScheme scheme) {
+        metrics.signaturesVerified(scheme.id(), 0);
         return new SignatureScheme() {
             @Override
             public String id() {
@@ -168,8 +169,8 @@ public final class Instrumentation implements AutoCloseable {
             reported.put(kind, now);
         }
         long[] now = {traffic.transportIn(), traffic.transportOut()};
-        metrics.networkBytes("in", "transport", now[0] - transport[0]);
-        metrics.networkBytes("out", "transport", now[1] - transport[1]);
+        metrics.networkBytes("in", NodeMetrics.TRANSPORT, now[0] - transport[0]);
+        metrics.networkBytes("out", NodeMetrics.TRANSPORT, now[1] - transport[1]);
         System.arraycopy(now, 0, transport, 0, 2);
     }
 

@@ -211,6 +211,7 @@ public final class MetricsObserver implements Observer {
             Optional<Certificate> certificate) {
         long now = nanos.getAsLong();
         metrics.roundsCompleted.increment();
+        metrics.transactionsFinalized.increment(block.transactions().size());
         Duration since = Duration.ofNanos(now - lastFinality);
         if (since.compareTo(STANDSTILL) >= 0) {
             metrics.partitionRecovery.record(since);

@@ -25,6 +25,7 @@ import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.WaitingRequests;
+import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerFault;
 import java.nio.file.Path;
@@ -44,6 +45,9 @@ import java.util.function.Supplier;
  * All metrics of a node, whose descriptions become metrics.md. Thread-safe. Every method is cheap enough for the replica's thread.
  */
 public final class NodeMetrics implements AutoCloseable {
+    /** The label of the network's bytes that belong to no kind of message. */
+    static final String TRANSPORT = "transport";
+
     /** Maximum number of series per metric: a series for every validator of the largest set would be too many for a scrape. */
     private static final int LABEL_CAP = 128;
 
@@ -81,6 +85,8 @@ public final class NodeMetrics implements AutoCloseable {
 
     final Counter roundsStarted = counter("consensus.rounds.started", "Rounds entered");
     final Counter roundsCompleted = counter("consensus.rounds.completed", "Rounds whose block was finalized");
+    final Counter transactionsFinalized = counter(
+            "transactions.finalized", "Transactions in finalized blocks, whichever node they were submitted to");
     private final Counter gossipDuplicates =
             counter("gossip.duplicates", "Duplicate votes, certificates and evidence received");
 
@@ -129,9 +135,8 @@ public final class NodeMetrics implements AutoCloseable {
             "limit.exceeded",
             "Times that a peer or caller was refused, throttled or evicted by a resource limit",
             List.of("resource", "scope"),
-            LABEL_CAP);
-    private final LabelledCounter verifications =
-            labelled("signature.verifications", "Signatures verified", "scheme").startingAtZero("ed25519");
+            Resource.values().length * Level.BRANCHES.size());
+    private final LabelledCounter verifications = labelled("signature.verifications", "Signatures verified", "scheme");
 
     private final AtomicInteger participants = new AtomicInteger();
     private final AtomicLong activePower = new AtomicLong();
@@ -167,8 +172,21 @@ public final class NodeMetrics implements AutoCloseable {
      */
     public NodeMetrics(Path disk) {
         registerOwnGauges();
-        limitExceeded(Resource.CONNECTS, Level.PUBLIC, 0);
+        startCountersWithTwoLabels();
         bindMachine(disk);
+    }
+
+    /** See {@link LabelledCounter#startingAtZero} for the reason. */
+    private void startCountersWithTwoLabels() {
+        for (String direction : List.of("in", "out")) {
+            networkBytes(direction, TRANSPORT, 0);
+            for (MessageKind kind : MessageKind.values()) {
+                networkBytes(direction, kind.label(), 0);
+            }
+        }
+        for (Resource resource : Resource.values()) {
+            Level.BRANCHES.forEach(branch -> limitExceeded(resource, branch, 0));
+        }
     }
 
     private static PrometheusMeterRegistry emptyRegistry() {
@@ -330,6 +348,7 @@ public final class NodeMetrics implements AutoCloseable {
     public void validatorKnown(String validator) {
         votesMissing.add(0, validator);
         skippedViews.add(0, validator);
+        invalidProposals.add(0, validator);
     }
 
     /** Number and total voting power of the validators whose votes reach this node. */

@@ -47,8 +47,7 @@ public final class MetricsFixture {
     public static String scrapeOfAll() {
         try (NodeMetrics metrics = metrics()) {
             metrics.validatorKnown("alice");
-            metrics.networkBytes("in", "vote", 100);
-            metrics.invalidProposals.add(1, "alice");
+            metrics.signaturesVerified("ed25519", 0);
             metrics.signing(NodeSigning.AWAITING_QUORUM);
             metrics.silence(Map.of("alice", Duration.ZERO));
             metrics.validatorClocks(Map.of("alice", Duration.ZERO));

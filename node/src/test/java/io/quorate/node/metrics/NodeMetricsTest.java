@@ -41,6 +41,7 @@ class NodeMetricsTest {
             "finality_height",
             "finality_latency_seconds_bucket",
             "transaction_latency_seconds_bucket",
+            "transactions_finalized_total",
             "vote_propagation_seconds_bucket",
             "consensus_view",
             "consensus_epoch",
@@ -102,6 +103,7 @@ class NodeMetricsTest {
         metrics.silence(Map.of("dave", Duration.ofSeconds(42)));
         metrics.validatorClocks(Map.of("dave", Duration.ofMillis(5_200)));
         metrics.networkBytes("in", "vote", 100);
+        metrics.signaturesVerified("ed25519", 1);
         metrics.roundsStarted.increment();
         metrics.roundsCompleted.increment();
         metrics.finalityLatency.record(Duration.ofMillis(40));

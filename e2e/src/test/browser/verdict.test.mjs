@@ -1,7 +1,7 @@
 // The dashboard's headline, without a browser. node --test verdict.test.mjs, beside the page's files.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { summarizeHealth } from './verdict.js';
+import { summarizeHealth, summarizeRound } from './verdict.js';
 
 const WELL = {
   healthy: true, progress: 'FINALIZING', signing: 'SIGNING', quorumConnected: true, sinceFinalizedMillis: 400,
@@ -53,4 +53,21 @@ test('blocks that come through others count, however little power is connected',
   const relayed = { quorumConnected: false, notConnected: [{ name: 'bob' }] };
   assert.match(headline(relayed), /^fair \| Finalizing blocks/);
   assert.match(headline({ ...relayed, sinceFinalizedMillis: 6_000 }), /^bad \| No quorum/);
+});
+
+test('only a view without a certificate is said to be waiting, even if the state is older than the round', () => {
+  const validators = [{ index: 0, name: 'alice' }, { index: 1, name: 'bob' }];
+  const state = { epoch: 2, view: 7, waitingFor: 'notarize votes of bob' };
+  const summary = (...kinds) => summarizeRound({
+    epoch: 2,
+    view: 7,
+    proposedMicros: 1000,
+    votes: [{ index: 0, kind: 'notarize' }],
+    certificates: kinds.map((kind) => ({ kind, afterMicros: 13_000 })),
+  }, state, validators);
+
+  assert.equal(summary().note, 'Waiting for notarize votes of bob. No vote counted from bob.');
+  assert.equal(summary('notarize').note, 'No vote counted from bob.');
+  assert.deepEqual(summary('nullify'), { phase: undefined, outcome: 'skipped', note: 'No vote counted from bob.' });
+  assert.deepEqual(summary('notarize', 'finalize'), { phase: 'FINALIZED', outcome: 'final after 12.0 ms', note: 'Final without waiting for bob.' });
 });

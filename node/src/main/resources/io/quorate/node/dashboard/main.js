@@ -8,7 +8,7 @@ import { showHaltHeight, showMembers, showProposals, showUpgrade } from './gover
 import { History } from './history.js';
 import { Requests } from './requests.js';
 import { showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
-import { summarizeHealth } from './verdict.js';
+import { summarizeHealth, summarizeRound } from './verdict.js';
 
 const TOKEN = 'quorate.token';
 const DECISIONS = 12;
@@ -254,18 +254,9 @@ function showRound() {
   const byKey = new Map(peers.filter((peer) => peer.consensusKey).map((peer) => [peer.consensusKey, peer]));
   showValidators(set, { self: state.self, round: shown, peers: byKey });
   if (shown === undefined) return;
-  const after = (kind) => shown.certificates.find((certificate) => certificate.kind === kind)?.afterMicros;
-  const begin = shown.proposedMicros ?? 0;
-  const outcome = after('finalize') !== undefined ? `final after ${millis(Math.max(0, after('finalize') - begin) / 1000)}`
-    : after('nullify') !== undefined ? 'skipped' : after('notarize') !== undefined ? 'notarized' : 'voting';
-  const phase = after('finalize') !== undefined ? 'FINALIZED' : after('notarize') !== undefined ? 'COMMITTING'
-    : shown.proposedMicros !== undefined ? 'VOTING' : 'PROPOSING';
+  const { phase, outcome, note } = summarizeRound(shown, state, set.validators);
   for (const step of byId('phases').children) mark(step, 'now', step.dataset.phase === phase ? 'yes' : 'no');
-  const silent = set.validators.filter(({ index }) => !shown.votes.some((vote) => vote.index === index));
-  const waiting = shown.view === state.view ? `Waiting for ${state.waitingFor}. ` : '';
-  // The node does not verify or record votes that come after their quorum.
-  const absent = `${phase === 'FINALIZED' ? 'Final without waiting for' : 'No vote counted from'} ${silent.map(label).join(', ')}.`;
-  setText(byId('waiting'), waiting + (silent.length === 0 ? 'Every validator has voted.' : absent));
+  setText(byId('waiting'), note);
   setText(byId('round-title'), `View ${whole(shown.view)}`);
   setText(byId('round-place'), `epoch ${whole(shown.epoch)} · led by ${nameOf(shown.leader)} · ${outcome}`);
   const kinds = ['notarize', 'finalize', 'nullify'].filter((kind) => kind !== 'nullify' || shown.votes.some((vote) => vote.kind === kind));

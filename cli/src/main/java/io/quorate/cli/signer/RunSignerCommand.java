@@ -15,6 +15,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ final class RunSignerCommand implements Callable<Integer> {
     private List<String> nodes = List.of();
 
     @Option(names = "--listen-addr", paramLabel = "IP", description = "The listen address for nodes. Default: all.")
-    private Optional<InetAddress> address = Optional.empty();
+    private Optional<String> address = Optional.empty();
 
     @Option(names = "--port", paramLabel = "PORT", description = "The listen port for nodes. Default: 30444.")
     private int port = 30_444;
@@ -86,7 +87,8 @@ final class RunSignerCommand implements Callable<Integer> {
             problems.check(
                     () -> pinned.add(OperatorException.check("--node " + text + ": ", () -> PeerIds.parse(text))));
         }
-        Optional<InetSocketAddress> listen = problems.attempt(() -> socket("--port", address, port));
+        Optional<InetSocketAddress> listen =
+                problems.attempt(() -> socket("--port", address.map(RunSignerCommand::resolve), port));
         Optional<InetSocketAddress> http = problems.attempt(() -> socket(
                 "--prometheus-port",
                 httpExternal ? Optional.empty() : Optional.of(InetAddress.getLoopbackAddress()),
@@ -112,6 +114,16 @@ final class RunSignerCommand implements Callable<Integer> {
             return 0;
         } finally {
             LogQueue.flushAll();
+        }
+    }
+
+    /** Picocli would report a name server or an interface that is not up yet as a wrong option, which stops restarts. */
+    private static InetAddress resolve(String address) {
+        try {
+            return InetAddress.getByName(address);
+        } catch (UnknownHostException e) {
+            throw OperatorException.failure(
+                    "cannot resolve --listen-addr " + address + ": give an IP address of this machine", e);
         }
     }
 

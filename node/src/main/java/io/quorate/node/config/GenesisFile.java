@@ -24,10 +24,10 @@ public final class GenesisFile {
         } catch (GenesisException e) {
             throw operatorException(e);
         } catch (NoSuchFileException e) {
-            throw OperatorException.usage(
+            throw OperatorException.failure(
                     "there is no genesis file " + file + ": give a path, or one of " + String.join(", ", Chains.NAMES));
         } catch (IOException e) {
-            throw OperatorException.usage("cannot read genesis file " + file + ": " + FileErrors.reason(e));
+            throw OperatorException.failure("cannot read genesis file " + file + ": " + FileErrors.reason(e));
         }
     }
 

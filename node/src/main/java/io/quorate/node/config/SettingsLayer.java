@@ -105,11 +105,11 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
         try {
             return new TomlMapper().readTree(TextFile.read(file, MAX_BYTES));
         } catch (NoSuchFileException e) {
-            throw OperatorException.usage("there is no configuration file " + file + ": check " + namedBy);
+            throw OperatorException.failure("there is no configuration file " + file + ": check " + namedBy);
         } catch (JsonProcessingException e) {
             throw OperatorException.usage("configuration file " + file + " is not valid TOML: " + Syntax.problem(e));
         } catch (IOException e) {
-            throw OperatorException.usage("cannot read configuration file " + file + ": " + FileErrors.reason(e));
+            throw OperatorException.failure("cannot read configuration file " + file + ": " + FileErrors.reason(e));
         }
     }
 

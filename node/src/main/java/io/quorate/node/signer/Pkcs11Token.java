@@ -102,9 +102,20 @@ final class Pkcs11Token {
             if (code == PKCS11Constants.CKR_USER_ALREADY_LOGGED_IN) {
                 return true;
             }
-            throw OperatorException.usage("cannot log in to token " + label + " (" + e.getErrorName()
-                    + "): check with the vendor's tools that its PIN is set and not locked");
+            throw loginFailed(label, e);
         }
+    }
+
+    /** A PIN that the token no longer accepts needs the operator. After any other error the token may come back. */
+    static OperatorException loginFailed(String label, PKCS11Exception e) {
+        String problem = "cannot log in to token " + label + " (" + e.getErrorName() + "): ";
+        long code = e.getErrorCode();
+        if (code == PKCS11Constants.CKR_PIN_LOCKED
+                || code == PKCS11Constants.CKR_PIN_EXPIRED
+                || code == PKCS11Constants.CKR_USER_PIN_NOT_INITIALIZED) {
+            return OperatorException.usage(problem + "set or unlock its PIN with the vendor's tools");
+        }
+        return OperatorException.failure(problem + "check that it is connected", e);
     }
 
     /** Generates a key that never leaves the token. */

@@ -142,7 +142,7 @@ public final class SignerHome {
     }
 
     OperatorException empty() {
-        return OperatorException.usage(
+        return OperatorException.failure(
                 "there is no signer's key in " + root + ": check --base-path, or run quorate signer new-key");
     }
 
@@ -177,7 +177,7 @@ public final class SignerHome {
     }
 
     private OperatorException incomplete(String name) {
-        return OperatorException.usage(
+        return OperatorException.failure(
                 directory(name) + " holds no key: restore its key file from a backup, or move the directory away");
     }
 
@@ -214,6 +214,9 @@ public final class SignerHome {
             throw OperatorException.usage("the PIN was wrong before, and is not tried again" + advice);
         }
         String pin = FileErrors.firstLine("cannot read PIN file " + file, () -> PrivateFile.read(file, MAX_FILE_BYTES));
+        if (pin.isEmpty()) {
+            throw OperatorException.failure(file + " holds no PIN: write the token's user PIN on its first line");
+        }
         Pkcs11Token token = Pkcs11Token.open(library, label);
         if (!token.login(pin.toCharArray())) {
             try {
@@ -229,7 +232,7 @@ public final class SignerHome {
 
     private Path directory(String name) {
         if (!names().contains(name)) {
-            throw OperatorException.usage("there is no key " + name + " in " + root + ": see quorate signer show");
+            throw OperatorException.failure("there is no key " + name + " in " + root + ": see quorate signer show");
         }
         return keys().resolve(name);
     }

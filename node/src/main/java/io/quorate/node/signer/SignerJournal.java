@@ -37,17 +37,20 @@ public record SignerJournal(BasePath base, FileSigningJournal file, KeyHistory h
         Optional<FileSigningJournal> file = Optional.empty();
         try {
             if (!FileSigningJournal.exists(base)) {
-                throw lost(base, "missing");
+                throw OperatorException.failure(lost(base, "missing")); // its disk may not be mounted yet
             }
             FileSigningJournal opened = FileSigningJournal.open(base, chain, LIMITS);
             file = Optional.of(opened);
-            return new SignerJournal(base, opened, KeyHistory.recover(opened).orElseThrow(() -> lost(base, "empty")));
+            return new SignerJournal(
+                    base,
+                    opened,
+                    KeyHistory.recover(opened).orElseThrow(() -> OperatorException.usage(lost(base, "empty"))));
         } catch (RuntimeException e) {
             file.ifPresent(FileSigningJournal::close);
             base.close();
             if (e instanceof StorageException storage) {
                 throw FileSigningJournal.isDamage(storage)
-                        ? lost(base, "damaged")
+                        ? OperatorException.usage(lost(base, "damaged"))
                         : OperatorException.failure(String.valueOf(e.getMessage()), e);
             }
             throw e;
@@ -62,9 +65,9 @@ public record SignerJournal(BasePath base, FileSigningJournal file, KeyHistory h
         }
     }
 
-    private static OperatorException lost(BasePath base, String state) {
-        return OperatorException.usage("the signing journal in " + base.journal() + " is " + state
-                + ", so it is unknown what this key signed: see quorate signer recover --help");
+    private static String lost(BasePath base, String state) {
+        return "the signing journal in " + base.journal() + " is " + state
+                + ", so it is unknown what this key signed: see quorate signer recover --help";
     }
 
     @Override

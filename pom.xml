@@ -51,6 +51,7 @@
     <palantir-format.version>2.103.0</palantir-format.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <ipkcs11wrapper.version>1.0.9</ipkcs11wrapper.version>
+    <jna.version>5.19.1</jna.version>
     <accp.version>2.5.0</accp.version>
     <!-- 4.37 generates code that falls through the cases of a switch, which -Xlint and -Werror refuse. -->
     <protobuf.version>4.36.2</protobuf.version>
@@ -220,6 +221,11 @@
         <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5</artifactId>
         <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xipki</groupId>

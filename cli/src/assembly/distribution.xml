@@ -24,6 +24,7 @@
       <excludes>
         <exclude>rocksdbjni-*.jar</exclude>
         <exclude>ipkcs11wrapper-*.jar</exclude>
+        <exclude>jna-*.jar</exclude>
       </excludes>
     </fileSet>
     <fileSet>

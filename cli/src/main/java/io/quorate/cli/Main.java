@@ -12,6 +12,7 @@ import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.daemon.Daemon;
+import io.quorate.node.daemon.ReloadSignal;
 import io.quorate.node.daemon.Signals;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -40,18 +41,24 @@ public final class Main {
 
     /** Runs the command line, and exits with its exit status. */
     public static void main(String[] args) {
-        if (isNode(args)) {
+        setHomeFromEnvironment();
+        if (isNode(args) || isSigner(args)) {
             // Installed first, to handle a stop during startup. By default the JVM would exit with 143 or 130.
             Runnable stop = () -> System.exit(0);
             Signals.on("TERM", stop);
             Signals.on("INT", stop);
+        }
+        if (isSigner(args)) {
+            Signals.on("HUP", () -> {}); // a signer has nothing to reload
+        }
+        if (isNode(args)) {
+            ReloadSignal.install();
         } else {
             warmUp(args);
             if (Command.byId(args[0]).filter(Command::usesFewSignatures).isPresent()) {
                 CorrettoProvider.disable();
             }
         }
-        setHomeFromEnvironment();
         Terminal terminal = Terminal.system();
         List<String> words = Arrays.asList(args);
         try {
@@ -64,6 +71,10 @@ public final class Main {
 
     private static boolean isNode(String[] args) {
         return args.length == 0 || args[0].equals("node") || args[0].startsWith("-");
+    }
+
+    private static boolean isSigner(String[] args) {
+        return args.length > 1 && args[0].equals("signer") && args[1].equals("run");
     }
 
     /**

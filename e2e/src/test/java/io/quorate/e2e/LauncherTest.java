@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the script {@code scripts/quorate} does before it starts Java. A fake Java prints its arguments. */
@@ -206,6 +207,17 @@ class LauncherTest {
 
         assertThat(ran.status()).isZero();
         assertThat(ran.out()).isEmpty();
+    }
+
+    /** The fake Java sends the signal to the launcher's process: first while that is the script, then while it is Java. */
+    @ParameterizedTest
+    @CsvSource({"node, 0", "--alice, 0", "signer run, 0", "signer show, 129", "status, 129"})
+    void sighupEndsNeitherTheLauncherNorJavaOfADaemon(String words, int status) throws Exception {
+        program(home.resolve("java/bin/java"), "kill -HUP $LAUNCHER");
+
+        Programs.Ran ran = shell("export LAUNCHER=$$; exec env --default-signal=HUP $0 " + words);
+
+        assertThat(ran.status()).as(ran.toString()).isEqualTo(status);
     }
 
     @Test

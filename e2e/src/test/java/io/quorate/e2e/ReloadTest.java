@@ -86,6 +86,35 @@ class ReloadTest {
         }
     }
 
+    /** The launcher starts Java with the signal ignored, and so does nohup. */
+    @Test
+    void aNodeThatStartsWithSighupIgnoredSurvivesItAtAnyMomentAndStillReloads() throws Exception {
+        List<String> launcher = List.of("env", "--ignore-signal=HUP");
+        List<String> words = List.of(
+                "--exit-with-parent", "--chain=dev", "--tmp", "--port=0", "--rpc-port=0", "--prometheus-port=0");
+        try (NodeProcess node = NodeProcess.start(launcher, directory, "node", ChildJava.MAIN, words)) {
+            Await.until("Java to replace env", node::toString, () -> {
+                return ProcessHandle.of(node.pid())
+                        .flatMap(process -> process.info().command())
+                        .filter(command -> command.endsWith("/java"))
+                        .isPresent();
+            });
+
+            Await.until("a reload", node::toString, () -> {
+                try {
+                    hangUp(node);
+                } catch (IOException e) {
+                    throw new AssertionError(e);
+                }
+                assertThat(node.isAlive()).as(node.toString()).isTrue();
+                return node.out().contains("reloaded the settings");
+            });
+
+            node.requestStop();
+            assertThat(node.awaitEnd()).as(node.toString()).isZero();
+        }
+    }
+
     private static boolean isBannedOnRequest(MemberProcess member, PeerId peer) throws InterruptedException {
         JsonNode answer = member.client().result("net.ban", Map.of("peer", peer.text(), "seconds", 1));
         return answer.path("banned").asBoolean();

@@ -34,7 +34,7 @@ public final class Daemon {
      * height.
      *
      * @param keys reads or generates the keys; called once the base path is locked
-     * @param reloadConfig reads the settings again and applies the log levels; called at {@code SIGHUP}
+     * @param reloadConfig reads the settings again and applies the log levels; called at a {@link ReloadSignal}
      * @throws OperatorException if the node can't start or fails
      */
     public static void run(NodeConfig config, KeySource keys, Supplier<NodeConfig> reloadConfig)
@@ -47,7 +47,7 @@ public final class Daemon {
         // Installed first, since a signal may also interrupt the start.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> stop(main, stopping, stopped, status, running), "shutdown"));
-        Signals.on("HUP", () -> reload(reloadConfig, running));
+        ReloadSignal.handleWith(() -> reload(reloadConfig, running));
         try {
             Servers servers = Servers.start(config, keys);
             while (serve(servers, running, stopping, status)) {

@@ -15,8 +15,9 @@ public final class Signals {
      * Runs an action for each signal with this name.
      *
      * @param action runs on a thread of its own
+     * @return false if the action will not run: Java does not handle HUP, INT or TERM if the process ignores that signal
      */
-    public static void on(String name, Runnable action) {
+    public static boolean on(String name, Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
@@ -28,11 +29,13 @@ public final class Signals {
                         }
                         throw new UnsupportedOperationException(method.getName());
                     });
-            signal.getMethod("handle", signal, handler)
+            Object before = signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), proxied);
+            return !handler.getField("SIG_IGN").get(null).equals(before);
         } catch (ReflectiveOperationException e) {
             // No static logger: logging is slow to initialize, and a signal may arrive meanwhile.
             LoggerFactory.getLogger("quorate.node").debug("signal {} can't be handled: {}", name, e.toString());
+            return false;
         }
     }
 }

@@ -1,0 +1,62 @@
+package io.quorate.node.daemon;
+
+import com.sun.jna.NativeLibrary;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles {@code SIGHUP}, which asks a node to reload its settings and must never end it. The state is static because a
+ * process has only one handler for a signal. Thread-safe.
+ *
+ * <p>Java exits at this signal until the program installs a handler, so the launcher starts Java with the signal ignored.
+ * But Java refuses to handle a signal that is ignored, and only the C library can lift that.
+ */
+public final class ReloadSignal {
+    private static final String NAME = "HUP";
+    private static final int NUMBER = 1;
+
+    private static final CompletableFuture<Runnable> ACTION = new CompletableFuture<>();
+    private static volatile Optional<String> failure = Optional.empty();
+
+    private ReloadSignal() {}
+
+    /**
+     * Installs the handler. Call this before the settings are read: an earlier signal may then be lost without harm, and a
+     * later one waits until the node can reload.
+     */
+    public static void install() {
+        Runnable handler = () -> ACTION.join().run();
+        if (Signals.on(NAME, handler)) {
+            return;
+        }
+        try {
+            stopIgnoring();
+            Signals.on(NAME, handler);
+        } catch (LinkageError | RuntimeException e) {
+            failure = Optional.of(e.toString()); // logging is not configured yet
+        }
+    }
+
+    /** Sets the action for all signals, including those that have arrived since {@link #install}. */
+    static void handleWith(Runnable reload) {
+        ACTION.complete(reload);
+        failure.ifPresent(reason -> LoggerFactory.getLogger("quorate.node")
+                .warn(
+                        "SIGHUP is ignored and will not reload the settings ({}): set a writable directory without"
+                                + " noexec in QUORATE_JAVA_OPTS=-Djna.tmpdir=DIR",
+                        reason));
+    }
+
+    private static void stopIgnoring() {
+        // JNA unpacks its native code below the home directory, which is "?" for a user who has none.
+        if (!Path.of(System.getProperty("user.home")).isAbsolute()) {
+            System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
+        }
+        // The default action would end the process if a signal came before Java's handler. Until then the handler is
+        // getpid, a function that has no effect and is safe to call in a signal handler.
+        NativeLibrary process = NativeLibrary.getProcess();
+        process.getFunction("signal").invokeVoid(new Object[] {NUMBER, process.getFunction("getpid")});
+    }
+}

@@ -252,6 +252,14 @@
                     <prefix>/etc/quorate</prefix>
                   </mapper>
                 </data>
+                <data>
+                  <src>${project.basedir}/src/deb/signer/options</src>
+                  <type>file</type>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/etc/quorate-signer</prefix>
+                  </mapper>
+                </data>
               </dataSet>
             </configuration>
           </execution>

@@ -104,6 +104,20 @@ class DebianPackageTest {
                 .contains("User=quorate-signer", "ProtectSystem=strict", "RestartPreventExitStatus=2");
     }
 
+    @Test
+    void thePackageHasTheFileFromWhichTheSignerTakesItsOptions() throws Exception {
+        assertThat(Files.readAllLines(root.resolve("lib/systemd/system/quorate-signer.service")))
+                .contains("EnvironmentFile=/etc/quorate-signer/options");
+        assertThat(root.resolve("etc/quorate-signer/options")).content().contains("OPTIONS=--node");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"quorate.service", "quorate-signer.service"})
+    void aServiceIsRestartedIfASighupComesBeforeTheLauncherRuns(String name) throws Exception {
+        assertThat(Files.readAllLines(root.resolve("lib/systemd/system").resolve(name)))
+                .contains("RestartForceExitStatus=SIGHUP");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"quorate.service", "quorate-signer.service"})
     void systemdAcceptsTheUnit(String name) throws Exception {

@@ -86,8 +86,12 @@ final class ResendCheck {
             finalized = snapshot.finalizedRound();
             finalizedAt = now;
         }
-        boolean due = now - finalizedAt > STANDSTILL_MICROS
+        // network.md, Gossip: these times are multiplied by Delta in seconds, rounded up.
+        long pace = (snapshot.rules().parameters().delta().toMillis() + 999) / 1_000;
+        boolean due = now - finalizedAt > pace * STANDSTILL_MICROS
                 && snapshot.finalizedRound().view().number() > 0;
-        return due && now - certifiedAt > pauseMicros ? Optional.of("its highest finalization") : Optional.empty();
+        return due && now - certifiedAt > pace * pauseMicros
+                ? Optional.of("its highest finalization")
+                : Optional.empty();
     }
 }

@@ -252,7 +252,7 @@ class ConsortiumTest {
     /** It is a second node of org-e, which genesis does not know, and has the first as its only bootnode. */
     private void syncANewNodeFromGenesis(int writes) throws Exception {
         Machine sponsor = at("org-e");
-        assertThat(sponsor.follow(addKey(sponsor))).contains("add node key ");
+        assertThat(sponsor.follow(addKey(sponsor))).contains("final in block");
         Machine archive = new Machine(directory, "archive");
         machines.put("archive", archive);
         configure(archive);

@@ -8,6 +8,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.Optional;
 
 /** Explains to the operator why a file could not be used. */
@@ -64,6 +65,9 @@ public final class FileErrors {
         }
         if (failure instanceof NoSuchFileException) {
             return "no such file or directory";
+        }
+        if (failure instanceof NotDirectoryException) {
+            return "it is not a directory";
         }
         if (failure instanceof FileAlreadyExistsException) {
             return "it exists already";

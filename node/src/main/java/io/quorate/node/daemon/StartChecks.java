@@ -7,6 +7,7 @@ import io.quorate.node.config.Ports;
 import io.quorate.node.config.Problems;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.runtime.Node;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +32,10 @@ public final class StartChecks {
         if (config.metrics().fixed()) {
             checks.add(() -> Ports.check(config.metrics().listen(), "metrics port", "--prometheus-port"));
         }
-        checks.add(() -> RpcAccess.tokens(config));
+        // A base path that is no directory is one problem, and not another one for each file in it.
+        if (Files.isDirectory(config.storage().basePath())) {
+            checks.add(() -> RpcAccess.tokens(config));
+        }
         checks.add(() -> RpcAccess.certificate(config).ifPresent(TlsFiles::close));
         return checks;
     }

@@ -97,8 +97,8 @@ class TransientFaultTest {
             --base-path DIR/unmounted                  | there is no signer's key
             --listen-addr 192.0.2.1                    | cannot listen
             --listen-addr fe80::1%absent0              | cannot resolve
-            --port TAKEN                               | cannot listen
-            --prometheus-port TAKEN                    | cannot serve metrics
+            --port TAKEN                               | is in use
+            --prometheus-port TAKEN                    | is in use
             """)
     void aSignerIsRestartedWhileAFileAnAddressOrAPortIsUnavailable(String option, String message) {
         assertRestarted(runSigner(createSigner(), with(SIGNER, option)), message);

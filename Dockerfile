@@ -10,6 +10,20 @@ RUN mkdir -p /usr/share/man/man1 \
  && apt-get update \
  && apt-get install -y --no-install-recommends openjdk-17-jdk-headless maven ca-certificates \
  && rm -rf /var/lib/apt/lists/*
+
+# Quorate and its libraries need Java SE, and these for direct memory, TLS, socket options and the metrics of the process.
+ARG NODE_MODULES=java.se,jdk.unsupported,jdk.crypto.ec,jdk.net,jdk.management
+# These provide character sets, locales, random generators and a file system behind the interfaces of Java SE. Without
+# them, a chain's module could compute other results in this image than on the other nodes.
+ARG PROVIDER_MODULES=jdk.charsets,jdk.localedata,jdk.random,jdk.zipfs
+# For operators: jcmd, flight recordings and remote JMX.
+ARG TOOL_MODULES=jdk.jcmd,jdk.jfr,jdk.management.agent
+# jlink copies the certificate authorities that the JDK was built with. Debian's current ones replace them.
+RUN jlink --add-modules "$NODE_MODULES,$PROVIDER_MODULES,$TOOL_MODULES" \
+      --compress=2 --no-header-files --no-man-pages --output /opt/java \
+ && cp /etc/ssl/certs/java/cacerts /opt/java/lib/security/cacerts \
+ && /opt/java/bin/java -Xshare:dump >/dev/null
+
 WORKDIR /src
 COPY . .
 # The context has no .git, so only this argument can tell quorate --version the commit.
@@ -20,24 +34,30 @@ RUN --mount=type=cache,target=/root/.m2,sharing=locked \
  && mv cli/target/quick/quorate-*/quorate-* /opt/quorate
 
 FROM debian:bookworm-slim
-RUN mkdir -p /usr/share/man/man1 \
- && apt-get update \
- && apt-get install -y --no-install-recommends openjdk-17-jre-headless curl ca-certificates \
+# curl is for health checks. Every user may enter the working directory, because docker run --user can name any.
+RUN apt-get update \
+ && apt-get install -y --no-install-recommends curl \
+ && apt-get clean \
  && rm -rf /var/lib/apt/lists/* \
  && useradd --system --uid 10001 --user-group --home-dir /var/lib/quorate --shell /usr/sbin/nologin quorate \
- && install -d -o quorate -g root -m 770 /var/lib/quorate
+ && install -d -o quorate -g root -m 775 /var/lib/quorate
+COPY --from=build /opt/java /opt/java
 COPY --from=build /opt/quorate /opt/quorate
+ENV JAVA_HOME=/opt/java PATH=/opt/quorate/bin:/opt/java/bin:$PATH
 # Checks that the image is complete, and creates the optional class archives while it may write there.
-RUN ln -s /opt/quorate/bin/quorate /usr/local/bin/quorate && quorate --version && (/opt/quorate/bin/class-archive --node || true)
-ENV QUORATE_BASE_PATH=/var/lib/quorate HOME=/var/lib/quorate
+RUN quorate --version && (class-archive --node || true)
+# The image sets no QUORATE_ variable, because that would override a mounted node.toml. XDG_DATA_HOME only moves the
+# default base path to the volume, as /var/lib/quorate/CHAIN.
+ENV HOME=/var/lib/quorate XDG_DATA_HOME=/var/lib
 # Kubernetes can check runAsNonRoot only for a number. OpenShift takes any user, of the group root.
 USER 10001
 WORKDIR /var/lib/quorate
 VOLUME /var/lib/quorate
 # Peers, JSON-RPC, metrics
 EXPOSE 30333 9944 9615
-# It knows the port only by the variable: set another with QUORATE_RPC_PORT, not with --rpc-port.
-HEALTHCHECK --interval=10s --timeout=3s --start-period=20s --retries=3 \
-  CMD curl -fsS -o /dev/null --max-time 2 "http://127.0.0.1:${QUORATE_RPC_PORT:-9944}/health"
+# Some engines replace an unhealthy container, so the check must not depend on a quorum. The start period ends with the
+# first success; it is long because a new node may fetch a snapshot first. The check knows the port only by its variable.
+HEALTHCHECK --interval=10s --timeout=5s --start-period=24h --retries=12 \
+  CMD curl -fsS -o /dev/null --noproxy '*' --max-time 4 "http://127.0.0.1:${QUORATE_RPC_PORT:-9944}/live"
 # The launcher replaces itself by Java, so SIGTERM reaches the node; give it 10 s, its own limit is 5.
 ENTRYPOINT ["quorate"]

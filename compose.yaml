@@ -7,13 +7,18 @@ x-validator: &validator
     context: .
     args:
       COMMIT: ${COMMIT:-unknown}
+  # The node takes 512 MB of this. The rest is for the page cache, and for commands that run in the container.
+  mem_limit: 1g
   environment:
     QUORATE_MEMORY: 512MB
+    QUORATE_BASE_PATH: /var/lib/quorate
     # Development keys listen on loopback by default, where the other containers cannot reach them.
     QUORATE_LISTEN_ADDR: 0.0.0.0
     # A published port does not reach a container's own loopback.
     QUORATE_RPC_EXTERNAL: "true"
     QUORATE_RPC_BEHIND_PROXY: "true"
+    # Other containers call a node by the name of its service.
+    QUORATE_RPC_HOSTS: alice,bob,charlie
     QUORATE_PROMETHEUS_EXTERNAL: "true"
     # Reading and the dashboard need no token.
     QUORATE_RPC_PUBLIC: "true"

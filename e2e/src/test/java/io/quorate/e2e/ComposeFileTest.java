@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,11 +66,26 @@ class ComposeFileTest {
     }
 
     @Test
-    void eachValidatorKeepsTheBasePathOfTheImageInAVolumeOfItsOwn() throws IOException {
-        assertThat(Files.readString(Path.of("../Dockerfile"))).contains("QUORATE_BASE_PATH=/var/lib/quorate ");
+    void eachValidatorKeepsItsBasePathInAVolumeOfItsOwn() throws IOException {
         for (String name : List.of("alice", "bob", "charlie")) {
+            assertThat(ComposeService.named(name).settings().storage().basePath())
+                    .isEqualTo(Path.of("/var/lib/quorate"));
             assertThat(ComposeService.named(name).mounts()).containsEntry("/var/lib/quorate", name);
         }
+    }
+
+    /** Without a limit, each node would size itself as if the machine were shared by only a few. */
+    @Test
+    void eachValidatorHasAMemoryLimitAndAcceptsCallsByTheNameOfItsService() throws IOException {
+        for (String name : List.of("alice", "bob", "charlie")) {
+            ComposeService service = ComposeService.named(name);
+            assertThat(service.definition().path("mem_limit").asText()).isEqualTo("1g");
+            assertThat(service.settings().rpc().hosts()).contains(name);
+        }
+        assertThat(ComposeService.allIn(generated)).hasSize(4).allSatisfy(service -> {
+            assertThat(service.definition().path("mem_limit").asText()).isEqualTo("1g");
+            assertThat(service.settings().rpc().hosts()).containsExactly(service.name());
+        });
     }
 
     @Test

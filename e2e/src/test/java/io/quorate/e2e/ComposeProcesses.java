@@ -14,6 +14,7 @@ import java.util.Map;
 /**
  * Runs the services of compose.yaml as plain processes, with their own commands, variables and mounted files. It replaces
  * what a container engine would give them: a directory stands for each file system, and free ports for each host.
+ * Java is limited to the modules of the image's runtime.
  */
 final class ComposeProcesses implements AutoCloseable {
     /** Like the address of a container, this one does not reach a server that listens on 127.0.0.1 only. */
@@ -26,17 +27,18 @@ final class ComposeProcesses implements AutoCloseable {
         return members;
     }
 
-    /** Starts the validators, and waits until they pass the image's health check. */
+    /** Starts the validators, and waits until they are healthy. */
     void startValidators(Path directory) throws IOException, InterruptedException {
         for (Member member : members) {
             ComposeService service = ComposeService.named(member.name());
-            List<String> launcher = new ArrayList<>(List.of(
-                    "/usr/bin/env",
+            List<String> launcher = new ArrayList<>(List.of("/usr/bin/env"));
+            launcher.addAll(service.environment());
+            launcher.addAll(List.of(
+                    "JDK_JAVA_OPTIONS=--limit-modules=" + String.join(",", Image.javaModules()),
                     "QUORATE_BASE_PATH=" + directory.resolve(member.name()),
                     "QUORATE_PORT=" + member.peers(),
                     "QUORATE_RPC_PORT=" + member.rpc(),
                     "QUORATE_PROMETHEUS_PORT=" + member.metrics()));
-            launcher.addAll(service.environment());
             List<String> words = new ArrayList<>(service.command());
             words.replaceAll(this::withLocalAddresses);
             words.add("--exit-with-parent");

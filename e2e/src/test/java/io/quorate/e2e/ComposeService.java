@@ -3,11 +3,14 @@ package io.quorate.e2e;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLAnchorReplayingFactory;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A service of a compose file, in the short syntax that ours use. */
@@ -38,6 +41,14 @@ record ComposeService(String name, JsonNode definition) {
         return definition.path("environment").properties().stream()
                 .map(variable -> variable.getKey() + "=" + variable.getValue().asText())
                 .toList();
+    }
+
+    /** What a node makes of the variables alone. */
+    NodeConfig settings() {
+        Map<String, String> variables = definition.path("environment").properties().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, variable -> variable.getValue().asText()));
+        return NodeConfig.of(Settings.of(Optional.empty(), variables, Map.of()), variables);
     }
 
     /** Each published port as {@code ADDRESS:PORT:CONTAINER_PORT}. */

@@ -19,6 +19,7 @@ record TestnetContainers(List<Endpoint> endpoints) {
                 # Runs all validators on one machine, from the image quorate (docker build -t quorate .): docker compose up
                 # Ports are published on this machine's loopback only, without TLS. Commands take
                 # --rpc-token-file validator-1/data/rpc-token, and so on. targets.yml lists the metrics for Prometheus.
+                # A node takes three quarters of mem_limit. The variables below override the settings in its node.toml.
                 services:
                 """
                 + IntStream.range(0, endpoints.size())
@@ -36,7 +37,8 @@ record TestnetContainers(List<Endpoint> endpoints) {
 
     private String service(int index, String user) {
         Endpoint endpoint = endpoints.get(index);
-        // The image's health check knows the RPC port only by its variable.
+        // The image's health check knows the RPC port only by its variable. The node leaves a token for commands in
+        // XDG_STATE_HOME, whose default is in a directory that only the image's own user may write.
         return String.format(
                 Locale.ROOT,
                 """
@@ -46,11 +48,13 @@ record TestnetContainers(List<Endpoint> endpoints) {
                     command: ["--config", "node.toml"]
                     working_dir: /quorate
                     volumes: ["./%1$s:/quorate"]
+                    mem_limit: 1g
                     environment:
-                      QUORATE_BASE_PATH: /quorate/data
+                      XDG_STATE_HOME: /tmp
                       QUORATE_RPC_PORT: "%3$d"
                       QUORATE_RPC_EXTERNAL: "true"
                       QUORATE_RPC_BEHIND_PROXY: "true"
+                      QUORATE_RPC_HOSTS: %1$s
                       QUORATE_PROMETHEUS_EXTERNAL: "true"
                     ports:
                       - "%4$s"

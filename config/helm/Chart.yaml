@@ -1,0 +1,6 @@
+apiVersion: v2
+name: quorate
+description: One member's validator in a Quorate network
+type: application
+# The version of Quorate that the chart belongs to.
+version: 0.2.0

@@ -1,0 +1,79 @@
+# The settings of the chart: see docs/operate/kubernetes.md.
+
+# Required. The image that you have built and pushed, such as registry.example.org/quorate:0.2.0.
+image: ""
+imagePullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# Required. The content of the genesis file: --set-file genesis=genesis.json
+genesis: ""
+
+# Required. The name of an existing Secret with the entry passphrase, and with the encrypted keys node.json,
+# operator.json and consensus.json. A validator with a signer needs no consensus.json.
+keysSecret: ""
+
+# The node's settings, with the names that they have in node.toml. The chart itself sets the paths and the ports.
+settings:
+  validator: true
+  # name: org-a
+  # owner: [OWNER_KEY]
+  # bootnodes: [/dns4/node.org-b.example/tcp/30333/p2p/PEER_ID]
+  # public-addr: [/dns4/node.org-a.example/tcp/30333]
+
+# The volume with the base path. Kubernetes does not let an upgrade change these values.
+storage:
+  size: 50Gi
+  # Empty for the cluster's default class.
+  className: ""
+  # Prefer ReadWriteOncePod if your storage driver supports it.
+  accessMode: ReadWriteOnce
+
+# The node takes three quarters of the memory limit, up to 4 GB, unless settings.memory says otherwise.
+resources:
+  requests:
+    cpu: "1"
+    memory: 2Gi
+  limits:
+    memory: 2Gi
+
+# A Service for peers outside the cluster. Peers inside the cluster do not need it.
+peers:
+  # LoadBalancer or NodePort. Empty for no such Service.
+  serviceType: ""
+  annotations: {}
+
+# The RPC port is open only inside the pod, unless you set one of these. The chart then adds a Service for it.
+rpc:
+  # The name of an existing Secret of the type kubernetes.io/tls.
+  tlsSecret: ""
+  # Declares that a proxy or a service mesh provides TLS.
+  behindProxy: false
+
+# How long a start may take before Kubernetes restarts the container. It includes fetching a snapshot.
+startupSeconds: 86400
+
+# Both need the Prometheus Operator.
+monitoring:
+  podMonitor: false
+  rules: false
+  # The labels by which your Prometheus selects the two objects.
+  labels: {}
+
+# On OpenShift, set the three ids to null, so that the cluster chooses them.
+podSecurityContext:
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  # Otherwise Kubernetes would open every file on the volume to the group at each start.
+  fsGroupChangePolicy: OnRootMismatch
+  runAsNonRoot: true
+  seccompProfile:
+    type: RuntimeDefault
+
+# More volumes for the node's container, such as one with the jars of the chain's modules.
+extraVolumes: []
+extraVolumeMounts: []
+
+nodeSelector: {}
+tolerations: []
+affinity: {}

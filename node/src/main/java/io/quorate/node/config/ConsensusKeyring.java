@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 
 /**
  * The validator's keys in the keystore: {@code consensus} votes, and {@code consensus-next} waits for the epoch whose
- * set names it. Then it replaces {@code consensus}, which is kept as {@code validator-old} until the next rotation.
+ * set names it. Then it replaces {@code consensus}, which is kept as {@code consensus-old} until the next rotation.
  * Further keys may be at a signer. Thread-safe. See validators.md, Keys.
  */
 public final class ConsensusKeyring implements VotingKeys {
     private static final String CURRENT = KeyPurpose.CONSENSUS.id();
     private static final String NEXT = "consensus-next";
-    private static final String OLD = "validator-old";
+    private static final String OLD = "consensus-old";
 
     private final Optional<Keystore> keystore;
     private final Optional<Passphrase> passphrase;

@@ -58,8 +58,8 @@ class ExampleTest {
                           <version>%s</version>
                         </dependency>
                         """.formatted(text(parent, "groupId"), name, text(parent, "version")))
-                .contains(
-                        "\nmvn -B -q -pl " + Path.of("").toAbsolutePath().getFileName() + " -am -DskipTests install\n");
+                .contains("\nmvn -B -q -Prelease -pl "
+                        + Path.of("").toAbsolutePath().getFileName() + " -am -DskipTests install\n");
     }
 
     private static String text(Element element, String child) {

@@ -183,7 +183,7 @@ class HttpEndpointTest {
                                     "https://" + host + ":" + https.getAddress().getPort() + "/"),
                             Optional.empty()),
                     100);
-            HttpEndpoint right = at.apply("user@127.0.0.1");
+            HttpEndpoint right = at.apply("127.0.0.1");
             assertThat(post(right).get().status()).isEqualTo(204);
             assertThat(post(right).get().status()).isEqualTo(204);
             assertThatThrownBy(post(at.apply("localhost"))::get)

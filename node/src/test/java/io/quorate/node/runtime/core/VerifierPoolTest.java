@@ -518,11 +518,11 @@ class VerifierPoolTest {
         }
         assertThat(verifiedInline(flood)).isBetween(1, 100);
 
-        verifierPool.receive(CHARLIE, vote(1, 1));
+        verifierPool.receive(CHARLIE, vote(1, flood + 1));
         assertThat(verifiedInline(1)).as("another peer's vote during the flood").isEqualTo(1);
 
         time.pass(Duration.ofSeconds(1));
-        verifierPool.receive(BOB, vote(1, 1));
+        verifierPool.receive(BOB, vote(1, flood + 2));
         assertThat(verifiedInline(1)).as("the same peer's vote, a second later").isEqualTo(1);
     }
 

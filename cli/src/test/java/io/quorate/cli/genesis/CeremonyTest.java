@@ -164,7 +164,8 @@ class CeremonyTest {
         ObjectNode genesis = genesis();
         change.accept(genesis.withObject("/validators/0"));
         String refusal = verify(genesis);
-        assertThat(fail("node --tmp --chain @forged.json")).isEqualTo(refusal);
+        assertThat(fail("node --tmp --chain @forged.json"))
+                .isEqualTo(refusal.stripTrailing() + " (chain comes from --chain)\n");
         return refusal;
     }
 

@@ -10,6 +10,8 @@ import org.rocksdb.NativeLibraryLoader;
 
 /** Loads RocksDB's native library. This must precede any use of RocksDB, which would choose a directory itself. */
 final class RocksLibrary {
+    private static final String PREFIX = "quorate-native-";
+
     private static boolean loaded;
 
     private RocksLibrary() {}
@@ -30,7 +32,7 @@ final class RocksLibrary {
             } catch (IOException | RuntimeException | UnsatisfiedLinkError e) {
                 throw new StorageException(
                         "the database library loads neither from " + temporary + " nor from " + fallback + " ("
-                                + (e instanceof IOException io ? BasePath.reason(io) : e.getMessage())
+                                + (e instanceof IOException io ? BasePath.reason(io) : withoutFile(e))
                                 + "): mount one of them writable and without noexec, or name such a directory in"
                                 + " QUORATE_JAVA_OPTS=-Djava.io.tmpdir=DIR",
                         e);
@@ -39,9 +41,14 @@ final class RocksLibrary {
         loaded = true;
     }
 
+    /** The file is deleted by now, and its random name would make two attempts look like two problems. */
+    private static String withoutFile(Throwable failure) {
+        return String.valueOf(failure.getMessage()).replaceAll("[^:]*" + PREFIX + "[^:]*: ", "");
+    }
+
     /** A new directory holds no link. A loaded library needs no file, so it is deleted at once. */
     private static void loadBelow(Path parent) throws IOException {
-        Path directory = Files.createTempDirectory(parent, "quorate-native-");
+        Path directory = Files.createTempDirectory(parent, PREFIX);
         try {
             NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
         } finally {

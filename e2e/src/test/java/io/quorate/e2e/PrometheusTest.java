@@ -274,8 +274,7 @@ class PrometheusTest {
 
     @Test
     void theNoFinalityAlertFiresForAStuckNodeOnly() throws Exception {
-        String promtool = Programs.require("promtool", INSTALL).toString();
-        Path ruleTest = Files.writeString(directory.resolve("story.yml"), """
+        assertRuleTestPasses("story.yml", """
                 rule_files: [alerts.yml]
                 evaluation_interval: 5s
                 tests:
@@ -297,16 +296,11 @@ class PrometheusTest {
                               summary: "stuck has finalized no block for 30 s"
                               description: "Run quorate status, or call consensus.state, to see what the node is waiting for."
                 """);
-
-        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
-
-        assertThat(ran.status()).as(ran.toString()).isZero();
     }
 
     @Test
     void aRequestRaisesAnAlertFromItsSecondMinuteUntilTheVote() throws Exception {
-        String promtool = Programs.require("promtool", INSTALL).toString();
-        Path ruleTest = Files.writeString(directory.resolve("requests.yml"), """
+        assertRuleTestPasses("requests.yml", """
                 rule_files: [alerts.yml]
                 tests:
                   - interval: 1m
@@ -326,17 +320,12 @@ class PrometheusTest {
                               description: "Tell the approvers. They see the requests in that node's dashboard, or with quorate decision list --waiting."
                       - {alertname: RequestWaiting, eval_time: 3m}
                 """);
-
-        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
-
-        assertThat(ran.status()).as(ran.toString()).isZero();
     }
 
     /** The test's time begins at 0. The certificate "short" lives for a day, and the others for 90 days. */
     @Test
     void certificatesRaiseAlertsNearTheirEndWhileInvalidAndAfterABadRenewal() throws Exception {
-        String promtool = Programs.require("promtool", INSTALL).toString();
-        Path ruleTest = Files.writeString(directory.resolve("certificates.yml"), """
+        assertRuleTestPasses("certificates.yml", """
                 rule_files: [alerts.yml]
                 tests:
                   - interval: 1m
@@ -362,10 +351,6 @@ class PrometheusTest {
                           - {labels: '{alertname="CertificateInvalid",instance="early"}', value: 1}
                           - {labels: '{alertname="CertificateReloadFailed",instance="bad"}', value: 1}
                 """);
-
-        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
-
-        assertThat(ran.status()).as(ran.toString()).isZero();
     }
 
     @Test
@@ -428,8 +413,7 @@ class PrometheusTest {
     /** Two nodes see the same failures of dave, and the disk of one of them is slow. */
     @Test
     void panelsCountAnEventOnceAndNameTheSlowDisk() throws Exception {
-        String promtool = Programs.require("promtool", INSTALL).toString();
-        Path ruleTest = Files.writeString(directory.resolve("panels.yml"), """
+        assertRuleTestPasses("panels.yml", """
                 tests:
                   - interval: 15s
                     input_series:
@@ -451,10 +435,6 @@ class PrometheusTest {
                         exp_samples: [{labels: '{instance="a"}', value: 0.5}, {labels: '{instance="b"}', value: 3}]
                 """.formatted(
                         firstQueryOf("Missed votes"), firstQueryOf("Views skipped"), firstQueryOf("Storage sync")));
-
-        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
-
-        assertThat(ran.status()).as(ran.toString()).isZero();
     }
 
     /**
@@ -463,8 +443,7 @@ class PrometheusTest {
      */
     @Test
     void alertsNameASilencedValidatorAFullDiskAndAWrongClock() throws Exception {
-        String promtool = Programs.require("promtool", INSTALL).toString();
-        Path ruleTest = Files.writeString(directory.resolve("faults.yml"), """
+        assertRuleTestPasses("faults.yml", """
                 rule_files: [alerts.yml]
                 tests:
                   - interval: 1m
@@ -502,6 +481,12 @@ class PrometheusTest {
                           - {labels: '{alertname="DiskFilling",instance="b"}', value: 1}
                           - {labels: '{alertname="ValidatorClockDrift",validator="b"}', value: 1}
                 """);
+    }
+
+    /** Runs a unit test in the format of {@code promtool test rules}, from a file next to alerts.yml. */
+    private void assertRuleTestPasses(String file, String content) throws Exception {
+        String promtool = Programs.require("promtool", INSTALL).toString();
+        Path ruleTest = Files.writeString(directory.resolve(file), content);
 
         Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
 

@@ -17,6 +17,7 @@ import io.quorate.protocol.mempool.Isolation;
 import io.quorate.protocol.mempool.Isolation.Isolated;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
@@ -31,16 +32,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** consensus.md, Isolation: a module whose results differ between the nodes delays only those who call it. */
 class DisagreementTest {
     private static final String MODULE = "stopwatch";
     private static final Empty EMPTY = Empty.getDefaultInstance();
     private static final Operation CALL = Operation.of(MODULE, EMPTY);
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration SOON = Duration.ofSeconds(3);
     private static final Isolated FIRST_MEMBER = new Isolated("node-0", List.of(MODULE));
 
@@ -74,7 +78,7 @@ class DisagreementTest {
                 List.of(byzantine),
                 Conditions.healthy(Delays.parse("5..20ms")),
                 List.of(),
-                new ChainSettings(250, 1_000, 20_000),
+                new ChainSettings(250, BLOCK_INTERVAL.toMillis(), 20_000),
                 new ClientLoad(false, 0),
                 0);
         ModuleSetup builtIn = ModuleSetup.BUILT_IN;
@@ -121,13 +125,25 @@ class DisagreementTest {
                 .toList();
     }
 
+    /**
+     * Each validator has to lead at least six views, and a view of an idle chain takes a block interval. Leaders and
+     * samples are drawn, so the time is not fixed, and grows with the number of validators.
+     */
     private void awaitIsolation(Isolated expected) {
+        Duration twentyViewsForEachLeader =
+                BLOCK_INTERVAL.multipliedBy(20L * cluster.world.scenario().nodes());
         cluster.runUntil(
-                Duration.ofSeconds(10), () -> isolatedByEachNode().stream().allMatch(List.of(expected)::equals));
+                twentyViewsForEachLeader, () -> isolatedByEachNode().stream().allMatch(List.of(expected)::equals));
+    }
+
+    static Stream<Arguments> seedsAndSizes() {
+        return LongStream.rangeClosed(1, SampleSize.of(3, 30))
+                .boxed()
+                .flatMap(seed -> Stream.of(Arguments.of(seed, 4), Arguments.of(seed, 7)));
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 4", "2, 4", "4, 7"})
+    @MethodSource("seedsAndSizes")
     void otherMembersWritesBecomeFinalAndEveryValidatorNamesMemberAndModule(long seed, int members) {
         start(seed, members);
 

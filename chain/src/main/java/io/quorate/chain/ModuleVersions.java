@@ -5,7 +5,9 @@ import io.quorate.chain.LoadedModules.Revision;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.GovernanceFailures;
 import io.quorate.chain.governance.Upgrades;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.RejectedException;
+import io.quorate.chain.module.Table;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.staking.ChainRules;
 import io.quorate.chain.state.Overlay;
@@ -191,12 +193,25 @@ final class ModuleVersions {
         List<ModuleSpec> after = configuration.modulesAfter(upgrade);
         Router router = code.create(after);
         for (ModuleSpec spec : Upgrades.listed(upgrade, after)) {
-            Optional<Integer> from = before.stream()
-                    .filter(old -> old.name().equals(spec.name()))
-                    .map(ModuleSpec::version)
+            ModuleHost<?, ?, ?, ?> host = router.host(spec.name()).orElseThrow();
+            Optional<ModuleSpec> old = before.stream()
+                    .filter(each -> each.name().equals(spec.name()))
                     .findFirst();
-            router.host(spec.name()).orElseThrow().install(scope, from);
+            // Every node that executes the block has the old version, because that is still in force.
+            old.flatMap(code.source()::find)
+                    .ifPresent(module -> requireSameKindsOfTables(module.schema(), host.schema()));
+            host.install(scope, old.map(ModuleSpec::version));
         }
         return Upgrades.complete(scope.state(), rules.genesis(), upgrade);
+    }
+
+    /** Entries that were written while a table was not sorted would be missing from its index, and scans would skip them. */
+    private static void requireSameKindsOfTables(ModuleSchema<?, ?, ?, ?> before, ModuleSchema<?, ?, ?, ?> after) {
+        for (Table<?> table : after.tables()) {
+            if (before.tables().stream()
+                    .anyMatch(old -> old.name().equals(table.name()) && old.isSorted() != table.isSorted())) {
+                throw GovernanceFailures.TABLE_KIND_CHANGED.reject(table.toString());
+            }
+        }
     }
 }

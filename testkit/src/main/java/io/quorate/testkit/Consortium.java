@@ -13,7 +13,6 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Table;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
@@ -131,7 +130,6 @@ final class Consortium {
     Optional<Rejection> upgrade(ChainModule<?, ?, ?, ?> module, Optional<ByteString> settings) {
         ModuleSchema<?, ?, ?, ?> schema = module.schema();
         List<ChainModule<?, ?, ?, ?>> before = chain.code();
-        before.forEach(earlier -> requireSameKindsOfTables(earlier.schema(), schema));
 
         Action.Builder action = Action.newBuilder();
         GovernanceProto.Module.Builder entry = action.getScheduleUpgradeBuilder()
@@ -163,17 +161,6 @@ final class Consortium {
             chain.install(before);
         }
         return cancelled;
-    }
-
-    /** The chain does not notice this mistake, after which the index of the table no longer matches its entries. */
-    private static void requireSameKindsOfTables(ModuleSchema<?, ?, ?, ?> earlier, ModuleSchema<?, ?, ?, ?> next) {
-        for (Table<?> table : next.tables()) {
-            if (earlier.tables().stream()
-                    .anyMatch(old -> old.toString().equals(table.toString()) && old.isSorted() != table.isSorted())) {
-                throw new AssertionError(
-                        "the table " + table + " is sorted in one version and not in the other: use a new table");
-            }
-        }
     }
 
     private Proposal proposal(Action.Builder action) {

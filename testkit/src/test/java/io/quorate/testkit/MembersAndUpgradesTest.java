@@ -193,16 +193,22 @@ class MembersAndUpgradesTest {
     }
 
     @Test
+    void anUpgradeCannotChangeWhetherATableIsSorted() {
+        write("alice", "a");
+        Table<StringValue> unsorted = Table.of("notes", "notes", TEXT);
+
+        assertThat(notes.upgradeFails(new Notes(2, unsorted, store -> {}))).isEqualTo("TABLE_KIND_CHANGED");
+        assertThat(write("alice", "b")).isEqualTo("1 old: alice/a alice/b");
+
+        ModuleTester<?, ?, ?> plain = ModuleTester.of(new Notes(1, unsorted, store -> {}), TEXT, "alice");
+        assertThat(plain.upgradeFails(Notes.version(2))).isEqualTo("TABLE_KIND_CHANGED");
+    }
+
+    @Test
     void aMigrationThatIsNotDeterministicFailsTheTest() {
         Notes clock =
                 new Notes(2, NOTES, store -> store.put(NOTES, "when", StringValue.of("" + System.currentTimeMillis())));
 
         assertThatThrownBy(() -> notes.upgrade(clock)).hasMessageContainingAll("not deterministic", "notes/notes/when");
-    }
-
-    @Test
-    void aTableMustStaySortedOrUnsorted() {
-        assertThatThrownBy(() -> notes.upgrade(new Notes(2, Table.of("notes", "notes", TEXT), store -> {})))
-                .hasMessageContaining("notes/notes is sorted in one version and not in the other");
     }
 }

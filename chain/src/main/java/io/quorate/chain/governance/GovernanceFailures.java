@@ -51,6 +51,10 @@ public final class GovernanceFailures {
             "INVALID_UPGRADE",
             2,
             "module {} has a reserved name or an invalid schema, replaces a built-in module by a jar, or is one too many");
+    public static final FailureReason TABLE_KIND_CHANGED = ALL.add(
+            "TABLE_KIND_CHANGED",
+            0,
+            "an upgrade cannot change whether the table {} is sorted; declare a new table instead");
 
     private GovernanceFailures() {}
 

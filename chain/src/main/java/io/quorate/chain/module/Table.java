@@ -10,8 +10,8 @@ import com.google.protobuf.Message;
  * @param module the module that writes it
  * @param name 1 to 32 of {@code a-z 0-9 _ -}, beginning with a letter
  * @param prototype the default instance of the values' type
- * @param isSorted whether it supports {@link StateReader#scan} and {@code scanPrefix}. A later version of the module must
- *     not change this, because the chain does not index the entries that exist already
+ * @param isSorted whether it supports {@link StateReader#scan} and {@code scanPrefix}. An upgrade that changes this is
+ *     cancelled, because the chain does not index the entries that exist already
  */
 public record Table<V extends Message>(String module, String name, V prototype, boolean isSorted) {
     /** Maximum length of a key, in bytes of UTF-8. The empty string is a key. */

@@ -41,7 +41,7 @@
     <argLine/>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -56,11 +56,11 @@
     <!-- 4.37 generates code that falls through the cases of a switch, which -Xlint and -Werror refuse. -->
     <protobuf.version>4.36.2</protobuf.version>
     <gson.version>2.15.0</gson.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <netty.version>4.2.22.Final</netty.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <caffeine.version>3.3.1</caffeine.version>

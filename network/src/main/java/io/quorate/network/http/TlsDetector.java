@@ -8,6 +8,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.quorate.network.transport.TlsClosure;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,13 @@ final class TlsDetector extends OptionalSslHandler {
     TlsDetector(SslContext context, boolean loopback) {
         super(context);
         this.loopback = loopback;
+    }
+
+    @Override
+    protected SslHandler newSslHandler(ChannelHandlerContext context, SslContext side) {
+        SslHandler tls = super.newSslHandler(context, side);
+        TlsClosure.closeWith(tls, context.pipeline());
+        return tls;
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -350,13 +349,6 @@ final class Connector implements AutoCloseable {
         SslHandler ssl = Tls.addTo(channel.pipeline(), context);
         ssl.setHandshakeTimeoutMillis(0); // the handshake's timeout includes TLS
         ssl.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_MS);
-        // Once the peer has ended TLS, Netty keeps whatever else it sends. This close does not wait for TLS.
-        ssl.sslCloseFuture().addListener(ended -> {
-            ChannelHandlerContext first = channel.pipeline().firstContext();
-            if (first != null) {
-                first.close();
-            }
-        });
         channel.pipeline()
                 .addLast(new IdleStateHandler(
                         times.idle().toMillis(), times.keepAlive().toMillis(), 0, TimeUnit.MILLISECONDS))

@@ -9,6 +9,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import io.quorate.network.transport.TlsClosure;
 import io.quorate.protocol.types.PeerId;
 import java.net.Socket;
 import java.security.cert.Certificate;
@@ -41,9 +42,13 @@ public record Tls(SslContext client, SslContext server) {
         return of(own, provider());
     }
 
-    /** Appends TLS to a pipeline, with the limit on the length of its handshake, and returns its handler. */
+    /**
+     * Appends TLS to a pipeline, and returns its handler. The length of the handshake is limited, and the connection
+     * ends when TLS does.
+     */
     public static SslHandler addTo(ChannelPipeline pipeline, SslContext side) {
         SslHandler handler = side.newHandler(pipeline.channel().alloc());
+        TlsClosure.closeWith(handler, pipeline);
         pipeline.addLast(new HandshakeLimit(handler), handler);
         return handler;
     }

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.quorate.network.p2p.TestPeer;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** network.md, Transport: the length of a TLS handshake. */
+/** network.md, Transport: the length of a TLS handshake, and the end of TLS. */
 class HandshakeLimitTest {
     private static final String PROVIDERS = "io.quorate.network.p2p.identity.TlsTest#providers";
     private static final String TOO_LONG = "the handshake is longer than 4096 bytes";
@@ -90,6 +91,20 @@ class HandshakeLimitTest {
             assertThat(end.errors).isEmpty();
             assertThat(end.received).isEqualTo(100_000);
         });
+    }
+
+    /** TLS takes no bytes after that, so all that the other end sends from then on would pile up in front of it. */
+    @ParameterizedTest
+    @MethodSource(PROVIDERS)
+    void aConnectionIsClosedWhenTheOtherEndEndsTls(SslProvider clientBy, SslProvider serverBy) {
+        End client = new End(Tls.of(HONEST, clientBy).client());
+        End server = new End(Tls.of(HONEST, serverBy).server());
+        exchange(client, server);
+
+        var unused = client.channel.pipeline().get(SslHandler.class).closeOutbound();
+        server.readFrom(client);
+
+        assertThat(server.channel.isOpen()).isFalse();
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.quorate.protocol.types.Rejection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class RequestsTarget implements FuzzTarget {
         node.execute(node.chain());
         rpc = new JsonRpc(
                 MethodsFixture.of(node, Files.createTempDirectory(scratch, "node"), workers),
-                new Permissions(name -> name),
+                new Permissions(name -> name, InstantSource.system()),
                 100,
                 () -> 0);
         for (String call :

@@ -9,7 +9,7 @@ public interface Caller {
     /** The scope that pays for the calls. */
     ResourceScope from();
 
-    /** What the caller may do, and the name of its token. */
+    /** What the caller may do, and its token. */
     Rights rights();
 
     /** Maximum length of the response to one body, in bytes, for a batch or a single call. */

@@ -4,6 +4,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.QuotedName;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -13,19 +14,22 @@ import java.util.function.UnaryOperator;
  *
  * @param fullName completes the name of an instance, as the methods do
  */
-public record Permissions(UnaryOperator<String> fullName) {
+public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
     /** The member by which a method of {@link Scope#VOTE} names an instance, at any depth of its arguments. */
     private static final String INSTANCE = "instanceId";
 
     /** Needs no arguments, so that a caller without the scope cannot make the node check them. */
     void checkScope(RpcMethod method, Rights rights) throws RpcException {
+        String scope = method.scope() == Scope.VOTE
+                ? Rights.voteAs("INSTANCE")
+                : method.scope().label();
         if (!rights.has(method.scope())) {
-            throw denied(
-                    method,
-                    rights,
-                    method.scope() == Scope.VOTE
-                            ? Rights.voteAs("INSTANCE")
-                            : method.scope().label());
+            throw denied(method, rights, scope);
+        }
+        // The token was valid when the request arrived, but a call may have waited since, in a queue or in its batch.
+        Optional<String> ended = rights.token().flatMap(token -> token.whyInvalid(clock.instant()));
+        if (ended.isPresent() && method.scope() != Scope.READ) {
+            throw denied(method, scope, ", but " + ended.get() + ": ask the node's operator for a new one");
         }
     }
 
@@ -43,8 +47,13 @@ public record Permissions(UnaryOperator<String> fullName) {
 
     private static RpcException denied(RpcMethod method, Rights rights, String scope) {
         String advice = rights.token()
-                .map(name -> ", which token \"" + name + "\" lacks: ask the node's operator for one that has it")
+                .map(token ->
+                        ", which token \"" + token.name() + "\" lacks: ask the node's operator for one that has it")
                 .orElse(": send a bearer token that has it (--rpc-token-file)");
+        return denied(method, scope, advice);
+    }
+
+    private static RpcException denied(RpcMethod method, String scope, String advice) {
         return RpcError.of(
                         ErrorCode.PERMISSION_DENIED,
                         "permission denied: " + method.name() + " requires the scope " + scope + advice)

@@ -101,7 +101,7 @@ class FeedTest {
             JsonRpc rpc = new JsonRpc(
                     RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
                             .toList(),
-                    new Permissions(name -> name),
+                    new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
             Peer lags = new Peer(() -> {});
@@ -139,7 +139,7 @@ class FeedTest {
             JsonRpc rpc = new JsonRpc(
                     RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
                             .toList(),
-                    new Permissions(name -> name),
+                    new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
             Peer peer = new Peer(all::countDown);
@@ -175,7 +175,7 @@ class FeedTest {
             JsonRpc rpc = new JsonRpc(
                     RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
                             .toList(),
-                    new Permissions(name -> name),
+                    new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
             CountDownLatch notified = new CountDownLatch(1);
@@ -205,7 +205,7 @@ class FeedTest {
             JsonRpc rpc = new JsonRpc(
                     RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
                             .toList(),
-                    new Permissions(name -> name),
+                    new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
             Peer indebted = new Peer(() -> {});

@@ -17,6 +17,7 @@ import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,7 +67,7 @@ class JsonRpcStandardTest {
                     method("overflow", List.of(), values -> {
                         throw new StackOverflowError("on purpose");
                     })),
-            new Permissions(name -> name),
+            new Permissions(name -> name, InstantSource.system()),
             100,
             () -> called.size() * JsonRpc.REMOTE_BATCH_CPU_NANOS / 10);
 

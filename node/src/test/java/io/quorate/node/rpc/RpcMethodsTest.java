@@ -30,6 +30,7 @@ import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -321,7 +322,10 @@ class RpcMethodsTest {
     void thePublicMayNeitherUseTheNodesKeysNorChangeIt() {
         Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()));
         JsonRpc calls = new JsonRpc(
-                MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0);
+                MethodsFixture.of(rpc.node, directory, workers),
+                new Permissions(name -> name, InstantSource.system()),
+                100,
+                () -> 0);
         for (String method : List.of(
                 "system.register",
                 "system.quorum.vote",

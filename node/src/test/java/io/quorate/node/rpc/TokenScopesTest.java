@@ -235,6 +235,30 @@ class TokenScopesTest {
         assertThat(createUntil("brief", "equal", expiry).has("result")).isTrue();
     }
 
+    @Test
+    void aTokenThatIsRevokedDuringABatchChangesNothingAfterwards() {
+        createUntil(OPERATOR, "brief", inAnHour());
+        create("other", "['read']");
+        String call = "{'jsonrpc':'2.0','id':1,'method':'token.%s','params':[%s]}";
+        String batch = String.join(
+                ",",
+                call.formatted("revoke", "'brief'"),
+                call.formatted("create", "'endless','" + Tokens.hash(secret("endless")) + "',['admin']"),
+                call.formatted("revoke", "'other'"));
+
+        JsonNode answers = RpcHarness.parse(rpc.send(rpc.request("/")
+                        .header("Authorization", "Bearer " + secret("brief"))
+                        .POST(BodyPublishers.ofString("[" + batch.replace('\'', '"') + "]"))
+                        .build())
+                .body());
+
+        assertThat(call(OPERATOR, "token.list", "[]").findValuesAsText("name")).containsExactly("other");
+        assertThat(List.of(answers.get(1), answers.get(2))).allSatisfy(refused -> {
+            assertThat(refused.at("/error/code").intValue()).isEqualTo(DENIED);
+            assertThat(refused.at("/error/message").asText()).contains("the token was revoked");
+        });
+    }
+
     private TestSocket socket(String token) {
         return new TestSocket(rpc.server.address(), Map.of("Authorization", "Bearer " + secret(token)));
     }

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /**
  * What a caller may do. Every caller that has rights may read.
  *
- * @param token the name of the caller's token; empty if it sent none
+ * @param token the caller's token, which may cease to be valid while its calls wait; empty if it sent none
  * @param scopes each is {@code read}, {@code submit}, {@code vote:INSTANCE} or {@code admin}
  */
-public record Rights(Optional<String> token, Set<String> scopes) {
+public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     private static final String VOTE_AS = Scope.VOTE.label() + ":";
     private static final Pattern SYNTAX = Pattern.compile("read|submit|admin|vote:[!-~]+");
 

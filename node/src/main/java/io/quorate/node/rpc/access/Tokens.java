@@ -42,7 +42,11 @@ public final class Tokens {
 
         private Entry(Token token) {
             this.token = token;
-            this.rights = new Rights(Optional.of(token.name()), Set.copyOf(token.scopes()));
+            this.rights = new Rights(Optional.of(this), Set.copyOf(token.scopes()));
+        }
+
+        public String name() {
+            return token.name();
         }
 
         public Rights rights() {
@@ -106,11 +110,6 @@ public final class Tokens {
         return Optional.ofNullable(byHash.get(hash(secret)));
     }
 
-    /** The token of this name, which may have expired. */
-    public Optional<Token> named(String name) {
-        return hashOf(name).map(byHash::get).map(entry -> entry.token);
-    }
-
     /** All tokens but the operator's, by name. */
     public List<Token> list() {
         return byHash.values().stream()
@@ -123,15 +122,29 @@ public final class Tokens {
     /**
      * Stores a token, and accepts it from now on.
      *
-     * @throws IllegalArgumentException if the token is invalid, is not new, or is one too many
+     * @param creator the caller's token, if it sent one
+     * @throws IllegalArgumentException if the token is invalid, is not new, is one too many, or would outlive its creator
      */
-    public synchronized void create(Token token, String sha256) throws IOException {
+    public synchronized void create(Token token, String sha256, Optional<Entry> creator) throws IOException {
+        creator.ifPresent(entry -> checkCreator(entry, token));
         checkNew(token, sha256);
         Entry entry = new Entry(token);
         if (directory.isPresent()) {
             directory.get().write(new TokenDirectory.Stored(token, sha256));
         }
         byHash.put(sha256, entry);
+    }
+
+    /** Runs under the lock, so that the list of tokens after a revocation has all that the revoked token ever creates. */
+    private static void checkCreator(Entry creator, Token token) {
+        require(!creator.revoked, "a revoked token cannot create another");
+        // Otherwise the holder of an admin token could undo its expiry.
+        creator.token
+                .expiry()
+                .ifPresent(limit -> require(
+                        token.isExpiredAt(limit),
+                        "a token cannot outlive the token that creates it: give it an expiry of " + limit
+                                + " or earlier"));
     }
 
     private void checkNew(Token token, String sha256) {

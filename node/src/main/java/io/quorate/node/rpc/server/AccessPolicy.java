@@ -124,7 +124,7 @@ final class AccessPolicy {
 
     static ResourceScope scope(HttpHead head, Rights rights) {
         return rights.token()
-                .map(ResourceScope::client)
+                .map(token -> ResourceScope.client(token.name()))
                 .orElseGet(
                         () -> rights.has(Scope.ADMIN) ? ResourceScope.LOCAL : ResourceScope.publicHost(client(head)));
     }

@@ -93,7 +93,7 @@ public final class RpcServer implements AutoCloseable {
                 .toList();
         JsonRpc rpc = new JsonRpc(
                 Discovery.withDiscovery(all, BuildInfo.CURRENT.version()),
-                new Permissions(names::complete),
+                new Permissions(names::complete, clocks.wall()),
                 config.calls().batch(),
                 clocks.cpuNanos());
         config.http().sockets().applyTo(node.limits());

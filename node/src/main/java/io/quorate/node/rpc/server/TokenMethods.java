@@ -53,7 +53,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
                 expiresMillis);
         try {
             checkExpiry(token);
-            tokens.create(token, sha256);
+            tokens.create(token, sha256, call.caller().rights().token());
         } catch (IllegalArgumentException e) {
             throw RpcError.of(ErrorCode.INVALID_PARAMS, String.valueOf(e.getMessage()))
                     .asException();
@@ -70,16 +70,10 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
         return token;
     }
 
-    private void checkExpiry(Token token) {
+    private static void checkExpiry(Token token) {
         Instant now = Instant.ofEpochMilli(token.createdMillis());
         if (token.isExpiredAt(now)) {
             throw new IllegalArgumentException("the expiry must be in the future: the node's time is " + now);
-        }
-        // Otherwise the holder of an admin token could undo its expiry.
-        Optional<Instant> limit = tokens.named(token.createdBy()).flatMap(Token::expiry);
-        if (limit.isPresent() && !token.isExpiredAt(limit.get())) {
-            throw new IllegalArgumentException("a token cannot outlive the token that creates it: give it an expiry of "
-                    + limit.get() + " or earlier");
         }
     }
 
@@ -88,7 +82,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
     }
 
     private static String callerOf(Arguments call) {
-        return call.caller().rights().token().orElse(Tokens.OPERATOR);
+        return call.caller().rights().token().map(Tokens.Entry::name).orElse(Tokens.OPERATOR);
     }
 
     @RpcFunction("token.list")

@@ -71,6 +71,14 @@ final class LingeringClose extends ChannelDuplexHandler {
         }
     }
 
+    /** The TLS handler would answer each read that gave it nothing with another, so that reading would never stop. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (!lingering) {
+            context.fireChannelReadComplete();
+        }
+    }
+
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -17,6 +19,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -81,6 +84,28 @@ class LingeringCloseTest {
         // Java closes the socket only when the selector next runs, or ends.
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
         assertThatThrownBy(() -> caller.getInputStream().readAllBytes()).isInstanceOf(SocketException.class);
+    }
+
+    /** The TLS handler asks for another read after each one that gave it nothing, even if reading is switched off. */
+    @Test
+    void theLaterHandlersCannotKeepAnEndedConnectionReading() throws IOException {
+        Channel channel = answered(FOR_EVER);
+        AtomicInteger completedReads = new AtomicInteger();
+        channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelReadComplete(ChannelHandlerContext context) {
+                completedReads.incrementAndGet();
+            }
+        });
+        Runnable read =
+                () -> channel.pipeline().fireChannelRead(Unpooled.buffer()).fireChannelReadComplete();
+        channel.eventLoop().submit(read).syncUninterruptibly();
+        assertThat(completedReads).hasValue(1);
+
+        end(channel);
+        channel.eventLoop().submit(read).syncUninterruptibly();
+
+        assertThat(completedReads).hasValue(1);
     }
 
     @ParameterizedTest

@@ -201,7 +201,7 @@ public final class SignerServer implements AutoCloseable {
                         }
                         NodeConnection connection = new NodeConnection(channel);
                         waiting.addLast(connection);
-                        Tls.addTo(channel.pipeline(), tls.server());
+                        Tls.addTo(channel.pipeline(), tls.server(), connection::isPinned);
                         channel.pipeline().addLast(new ReadTimeoutHandler(IDLE_SECONDS), connection);
                     }
                 })

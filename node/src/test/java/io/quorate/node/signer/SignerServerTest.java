@@ -3,11 +3,16 @@ package io.quorate.node.signer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.LogCapture;
 import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.network.p2p.identity.NodeCertificate;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
@@ -23,12 +28,15 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -203,6 +211,34 @@ class SignerServerTest {
         awaitProblem(connect(STRANGER, home.peerId()), NodeSigning.SIGNER_REFUSES, "--node " + STRANGER.peerId());
         awaitProblem(connect(NODE, STRANGER.peerId()), NodeSigning.SIGNER_ABSENT, "not the one in --signer");
         assertThat(inputs).isEmpty();
+    }
+
+    /** Records may also carry nothing at all, such as key updates, and still take the time of the signer's only loop. */
+    @Test
+    void anUnknownNodeIsCutOffByTheLengthOfItsRecordsAndNotOfTheirContent() throws Exception {
+        start();
+        byte[] call = ByteBuffer.allocate(Integer.BYTES + 128).putInt(128).array();
+
+        assertThat(strangerGetsAReply(call, call.length)).isTrue();
+        assertThat(strangerGetsAReply(call, 1)).isFalse();
+    }
+
+    private boolean strangerGetsAReply(byte[] call, int bytesPerRecord) throws Exception {
+        NodeCertificate own = NodeCertificate.of(STRANGER);
+        JdkSslContext tls = (JdkSslContext) SslContextBuilder.forClient()
+                .sslProvider(SslProvider.JDK)
+                .keyManager(own.privateKey(), own.certificate())
+                .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .build();
+        try (Socket socket =
+                tls.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.port())) {
+            for (int sent = 0; sent < call.length; sent += bytesPerRecord) {
+                socket.getOutputStream().write(call, sent, bytesPerRecord);
+            }
+            return socket.getInputStream().read() >= 0;
+        } catch (IOException closed) {
+            return false;
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
@@ -12,15 +13,20 @@ import javax.net.ssl.SSLHandshakeException;
  * <p>Java's TLS parses the certificates and names that a stranger sends before any trust manager can refuse them, and
  * needs time and memory that grow with the square of their length. Its own limit, {@code
  * jdk.tls.maxHandshakeMessageSize}, applies to the whole process, and RPC connections need longer messages.
+ *
+ * <p>The limit remains after the handshake if the other end is not trusted. Records that carry no data, such as key
+ * updates, take time too, and no later handler sees them.
  */
 final class HandshakeLimit extends ChannelInboundHandlerAdapter {
     static final int MAX_BYTES = 4_096;
 
     private final SslHandler tls;
+    private final BooleanSupplier trusted;
     private int remaining = MAX_BYTES;
 
-    HandshakeLimit(SslHandler tls) {
+    HandshakeLimit(SslHandler tls, BooleanSupplier trusted) {
         this.tls = tls;
+        this.trusted = trusted;
     }
 
     @Override
@@ -32,7 +38,7 @@ final class HandshakeLimit extends ChannelInboundHandlerAdapter {
         if (allowed > 0) {
             context.fireChannelRead(bytes.readRetainedSlice(allowed));
         }
-        if (tls.handshakeFuture().isSuccess()) {
+        if (tls.handshakeFuture().isSuccess() && trusted.getAsBoolean()) {
             context.pipeline().remove(this);
             context.fireChannelRead(bytes);
             return;

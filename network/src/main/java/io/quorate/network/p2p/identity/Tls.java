@@ -16,6 +16,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -47,9 +48,18 @@ public record Tls(SslContext client, SslContext server) {
      * ends when TLS does.
      */
     public static SslHandler addTo(ChannelPipeline pipeline, SslContext side) {
+        return addTo(pipeline, side, () -> true);
+    }
+
+    /**
+     * The same for a connection whose reads nothing else limits.
+     *
+     * @param trusted whether the other end may exceed the limit after the handshake; asked after the event of its completion
+     */
+    public static SslHandler addTo(ChannelPipeline pipeline, SslContext side, BooleanSupplier trusted) {
         SslHandler handler = side.newHandler(pipeline.channel().alloc());
         TlsClosure.closeWith(handler, pipeline);
-        pipeline.addLast(new HandshakeLimit(handler), handler);
+        pipeline.addLast(new HandshakeLimit(handler, trusted), handler);
         return handler;
     }
 

@@ -145,7 +145,7 @@ class HelmChartTest {
                 .required("version")
                 .asText();
 
-        assertThat(CommandResult.of("--version").out()).matches("(?s)quorate \\Q" + version + "\\E[- \n].*");
+        assertThat(CommandResult.of("--version").out()).matches("(?s)quorate \\Q" + version + "\\E[-+].*");
     }
 
     @Test

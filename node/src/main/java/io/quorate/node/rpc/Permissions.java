@@ -20,17 +20,23 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
 
     /** Needs no arguments, so that a caller without the scope cannot make the node check them. */
     void checkScope(RpcMethod method, Rights rights) throws RpcException {
-        String scope = method.scope() == Scope.VOTE
-                ? Rights.voteAs("INSTANCE")
-                : method.scope().label();
         if (!rights.has(method.scope())) {
-            throw denied(method, rights, scope);
+            throw denied(method, rights, scopeOf(method));
+        }
+        if (method.scope() == Scope.READ) {
+            return;
         }
         // The token was valid when the request arrived, but a call may have waited since, in a queue or in its batch.
         Optional<String> ended = rights.token().flatMap(token -> token.whyInvalid(clock.instant()));
-        if (ended.isPresent() && method.scope() != Scope.READ) {
-            throw denied(method, scope, ", but " + ended.get() + ": ask the node's operator for a new one");
+        if (ended.isPresent()) {
+            throw denied(method, scopeOf(method), ", but " + ended.get() + ": ask the node's operator for a new one");
         }
+    }
+
+    private static String scopeOf(RpcMethod method) {
+        return method.scope() == Scope.VOTE
+                ? Rights.voteAs("INSTANCE")
+                : method.scope().label();
     }
 
     void checkInstances(RpcMethod method, Arguments call) throws RpcException {

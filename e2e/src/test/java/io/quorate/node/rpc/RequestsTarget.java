@@ -18,7 +18,6 @@ import io.quorate.protocol.types.Rejection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -46,11 +45,7 @@ public final class RequestsTarget implements FuzzTarget {
     private void startNode() throws IOException {
         FakeNode node = new FakeNode();
         node.execute(node.chain());
-        rpc = new JsonRpc(
-                MethodsFixture.of(node, Files.createTempDirectory(scratch, "node"), workers),
-                new Permissions(name -> name, InstantSource.system()),
-                100,
-                () -> 0);
+        rpc = MethodsFixture.jsonRpc(node, Files.createTempDirectory(scratch, "node"), workers);
         for (String call :
                 List.of("system.register ['a']", "system.quorum.vote ['a','lunch','soup',3]", "kv.put ['k','v']")) {
             require(

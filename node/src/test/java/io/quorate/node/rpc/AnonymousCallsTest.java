@@ -23,7 +23,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -45,11 +44,7 @@ class AnonymousCallsTest {
             Transaction done = transaction(rpc, 0);
             assertThat(rpc.answer(submit(done, 30_000)).at("/result/height").isNumber())
                     .isTrue();
-            JsonRpc calls = new JsonRpc(
-                    MethodsFixture.of(rpc.node, directory, workers),
-                    new Permissions(name -> name, InstantSource.system()),
-                    100,
-                    () -> 0);
+            JsonRpc calls = MethodsFixture.jsonRpc(rpc.node, directory, workers);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
             Caller caller = Caller.overHttp(
@@ -71,11 +66,7 @@ class AnonymousCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()))) {
             Transaction pending = transaction(rpc, 0);
-            JsonRpc calls = new JsonRpc(
-                    MethodsFixture.of(rpc.node, directory, workers),
-                    new Permissions(name -> name, InstantSource.system()),
-                    100,
-                    () -> 0);
+            JsonRpc calls = MethodsFixture.jsonRpc(rpc.node, directory, workers);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
 
@@ -138,11 +129,7 @@ class AnonymousCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 2, new LimitTree(Clocks.system()))) {
             Transaction awaited = transaction(rpc, 0);
-            JsonRpc calls = new JsonRpc(
-                    MethodsFixture.of(rpc.node, directory, workers),
-                    new Permissions(name -> name, InstantSource.system()),
-                    100,
-                    () -> 0);
+            JsonRpc calls = MethodsFixture.jsonRpc(rpc.node, directory, workers);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.run(ResourceScope.LOCAL, busy::join, () -> {});
             CompletableFuture<Optional<byte[]>> answer = calls.answer(

@@ -21,7 +21,6 @@ import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +48,7 @@ class ConsistentReadsTest {
 
     private void serve(Duration timeout) {
         RpcConfig config = RpcHarness.defaults().withCalls(new RpcConfig.Calls(100, 1, 16, 2, timeout, 1));
-        rpc = new JsonRpc(
-                MethodsFixture.of(node, directory, workers, config),
-                new Permissions(name -> name, InstantSource.system()),
-                100,
-                () -> 0);
+        rpc = MethodsFixture.jsonRpc(node, directory, workers, config);
     }
 
     @AfterEach

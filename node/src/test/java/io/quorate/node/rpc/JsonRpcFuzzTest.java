@@ -15,7 +15,6 @@ import io.quorate.protocol.types.Rejection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -100,11 +99,7 @@ class JsonRpcFuzzTest {
     void everyMutatedBodyGetsAJsonRpcResponse() {
         FakeNode node = new FakeNode();
         Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()));
-        JsonRpc rpc = new JsonRpc(
-                MethodsFixture.of(node, directory, workers),
-                new Permissions(name -> name, InstantSource.system()),
-                100,
-                () -> 0);
+        JsonRpc rpc = MethodsFixture.jsonRpc(node, directory, workers);
         node.behave(transaction -> new FakeNode.Fate.Rejected(new Rejection("MEMPOOL_FULL", "no room")));
         try (LogCapture log = new LogCapture("io.quorate.node")) {
             for (long seed = 0; seed < 20_000; seed++) {

@@ -30,7 +30,6 @@ import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -321,11 +320,7 @@ class RpcMethodsTest {
     @Test
     void thePublicMayNeitherUseTheNodesKeysNorChangeIt() {
         Workers workers = new Workers(1, 1, new LimitTree(Clocks.system()));
-        JsonRpc calls = new JsonRpc(
-                MethodsFixture.of(rpc.node, directory, workers),
-                new Permissions(name -> name, InstantSource.system()),
-                100,
-                () -> 0);
+        JsonRpc calls = MethodsFixture.jsonRpc(rpc.node, directory, workers);
         for (String method : List.of(
                 "system.register",
                 "system.quorum.vote",

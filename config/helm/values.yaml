@@ -1,6 +1,6 @@
 # The settings of the chart: see docs/operate/kubernetes.md.
 
-# Required. The image that you have built and pushed, such as registry.example.org/quorate:0.2.0.
+# Required. The image that you have built and pushed, such as registry.example.org/quorate:0.3.0.
 image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []

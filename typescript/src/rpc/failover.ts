@@ -25,6 +25,7 @@ const READS = new Set([
   "module.list",
   "module.query",
   "net.peers",
+  "net.bans",
   "proposal.get",
   "proposal.list",
   "rpc.discover",

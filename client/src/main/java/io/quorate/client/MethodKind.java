@@ -33,7 +33,7 @@ enum MethodKind {
                     "tx.wait" -> READ;
             case "tx.submit" -> SUBMIT;
             case "kv.put", "module.call", "member.submit" -> SIGNED_WRITE;
-            case "net.peers", "module.list", "system.identity", "rpc.discover" -> QUERY;
+            case "net.peers", "net.bans", "module.list", "system.identity", "rpc.discover" -> QUERY;
             default -> {
                 if (method.startsWith("system.")) {
                     yield SIGNED_WRITE;

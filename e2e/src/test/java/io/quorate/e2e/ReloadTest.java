@@ -3,6 +3,7 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.types.PeerId;
@@ -50,19 +51,22 @@ class ReloadTest {
                         .prepare();
                 MemberProcess alice = new MemberProcess(cluster, "alice")) {
             PeerId bob = PeerIds.of(cluster.keys("bob").nodes().get(0).publicKey());
+            PeerId nonMember = NodeKey.of(new byte[32]).peerId();
             String bobsPort = String.valueOf(TestPorts.free());
             alice.start("--config", config.toString());
             alice.client().awaitHeight(0);
             NodeProcess process = alice.process();
 
             write("log = [\"info\", \"consensus=debug\"]\nreserved-nodes = [\"/ip4/127.0.0.1/tcp/" + bobsPort + "/p2p/"
-                    + bob + "\"]\n");
+                    + bob + "\", \"/ip4/127.0.0.1/tcp/1/p2p/" + nonMember + "\"]\n");
             hangUp(process);
-            awaitLine(process, "reloaded the settings: log level info and {consensus=debug}, 1 reserved nodes");
+            awaitLine(process, "reloaded the settings: log level info and {consensus=debug}, 2 reserved nodes");
             assertThat(process.out()).doesNotContain("DEBUG");
             cluster.start("bob", Map.of("port", bobsPort, "bootnodes", alice.address()));
             awaitLine(process, "DEBUG consensus");
-            assertThat(isBannedOnRequest(alice, bob)).as("reserved, so never").isFalse();
+            assertThat(isBannedOnRequest(alice, nonMember))
+                    .as("reserved, so never")
+                    .isFalse();
 
             for (String wrong :
                     List.of("log = [\"loud\"]\n", "no-such-key = 1\n", "log = [", "reserved-nodes = [\"x\"]\n")) {
@@ -76,12 +80,14 @@ class ReloadTest {
             Files.delete(config);
             hangUp(process);
             awaitLine(process, "there is no configuration file");
-            assertThat(isBannedOnRequest(alice, bob)).as("reserved still").isFalse();
+            assertThat(isBannedOnRequest(alice, nonMember)).as("reserved still").isFalse();
 
             write("log = [\"info\"]\n");
             hangUp(process);
             awaitLine(process, "reloaded the settings: log level info, 0 reserved nodes");
-            assertThat(isBannedOnRequest(alice, bob)).as("reserved no longer").isTrue();
+            assertThat(isBannedOnRequest(alice, nonMember))
+                    .as("reserved no longer")
+                    .isTrue();
             assertThat(process.err()).isEmpty();
         }
     }
@@ -116,7 +122,7 @@ class ReloadTest {
     }
 
     private static boolean isBannedOnRequest(MemberProcess member, PeerId peer) throws InterruptedException {
-        JsonNode answer = member.client().result("net.ban", Map.of("peer", peer.text(), "seconds", 1));
-        return answer.path("banned").asBoolean();
+        JsonNode answer = member.client().result("net.ban", Map.of("target", peer.text(), "seconds", 1));
+        return answer.has("ban");
     }
 }

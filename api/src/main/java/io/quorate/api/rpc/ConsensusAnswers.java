@@ -10,7 +10,6 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -320,7 +319,6 @@ public final class ConsensusAnswers {
 
     public record FloodingValidator(
             NamedValidator member,
-            @Doc("the peer ids of its connected nodes") List<PeerId> peers,
 
             @Doc("signatures in its recent messages, per second")
             long signaturesPerSecond) {}
@@ -336,7 +334,7 @@ public final class ConsensusAnswers {
 
     public record BannedValidator(
             NamedValidator member,
-            @Doc("the peer id of its node") PeerId peer,
+            @Doc("the member or peer id that the ban names") String target,
             @Doc("time until the ban ends") long leftMillis) {}
 
     public record WrongClock(

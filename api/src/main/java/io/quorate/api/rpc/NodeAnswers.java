@@ -9,6 +9,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,8 +25,27 @@ public final class NodeAnswers {
             @Doc("its peer id") PeerId id) {}
 
     public record Banned(
-            @Doc("false if the peer is reserved") boolean banned,
-            @Doc("its peer id") PeerId id) {}
+            @Doc("the ban; absent for a reserved peer of no member, which is never banned")
+            Optional<Ban> ban,
+
+            @Doc("power of the validators that no ban of this node excludes")
+            VotingPower unbannedPower,
+
+            @Doc("the part of that power which is connected, including this node's")
+            VotingPower connectedPower,
+
+            @Doc("the least power that is a quorum") VotingPower quorumPower) {}
+
+    public record Ban(
+            @Doc("the member's name, or the peer id") String target,
+            @Doc("whether the target is a member") boolean member,
+            @Doc("time until the ban ends") long leftMillis) {}
+
+    public record Bans(@Doc("the bans, oldest first") List<Ban> bans) {}
+
+    public record Unbanned(
+            @Doc("the targets of the lifted bans; empty if there was none")
+            List<String> lifted) {}
 
     public record Peers(
             @Doc("number of connected peers") int count,

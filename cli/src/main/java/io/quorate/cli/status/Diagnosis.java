@@ -11,7 +11,6 @@ import io.quorate.api.rpc.NamedValidator;
 import io.quorate.node.health.IsolationText;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
-import io.quorate.protocol.types.PeerId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -145,8 +144,8 @@ record Diagnosis(Health health, Validators set) {
         }
         List<String> steps = new ArrayList<>();
         for (BannedValidator banned : health.banned()) {
-            steps.add("an operator of this node has banned the node of "
-                    + banned.member().label() + " (quorate peers ban " + banned.peer() + " --time 1s lifts the ban)");
+            steps.add("an operator of this node has banned " + banned.member().label() + " (quorate peers unban "
+                    + banned.target() + " lifts the ban)");
         }
         if (!health.wrongKey().isEmpty()) {
             steps.add("run quorate diagnose against " + names(health.wrongKey())
@@ -173,10 +172,8 @@ record Diagnosis(Health health, Validators set) {
             steps.add("if the flood continues, notify the operator of "
                     + validator.member().label()
                     + ": its node is faulty, or forwards a flood from its clients or peers");
-            for (PeerId peer : validator.peers()) {
-                steps.add("only if it is faulty, and the other connected validators are a quorum: quorate peers ban "
-                        + peer);
-            }
+            steps.add("only if it is faulty, and the other connected validators are a quorum: quorate peers ban "
+                    + validator.member().label());
         }
         if (!health.offenders().isEmpty()) {
             steps.add("notify the operators of "

@@ -2,9 +2,12 @@ package io.quorate.cli.status;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.NodeAnswers.Added;
+import io.quorate.api.rpc.NodeAnswers.Ban;
 import io.quorate.api.rpc.NodeAnswers.Banned;
+import io.quorate.api.rpc.NodeAnswers.Bans;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
+import io.quorate.api.rpc.NodeAnswers.Unbanned;
 import io.quorate.api.text.Durations;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ClientOptions;
@@ -17,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate peers}: lists the peers of a node, adds one, or bans one. */
+/** {@code quorate peers}: lists the peers of a node, adds one, or manages bans. */
 @Command(
         name = "peers",
         header = "List, add or ban the peers of a node.",
@@ -26,9 +29,12 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  quorate peers",
             "  quorate peers add /dns4/node.example.org/tcp/30333/p2p/PEER_ID",
-            "  quorate peers ban PEER_ID --time 2h"
+            "  quorate peers ban acme --time 2h"
         })
 public final class PeersCommand extends ClientCommand<Peers> {
+    private static final String TARGET =
+            "A member's name, or a peer id. The id of a member's node stands for the member.";
+
     private final Terminal terminal;
 
     public PeersCommand(Terminal terminal) {
@@ -118,11 +124,17 @@ public final class PeersCommand extends ClientCommand<Peers> {
 
     @Command(
             name = "ban",
-            header = "Disconnect a peer, and refuse its connections for a time.",
-            footer = {"", "Example:", "  quorate peers ban PEER_ID --time 2h"})
+            header = "Disconnect a member or a peer, and refuse its connections for a time.",
+            footer = {
+                "",
+                "The ban of a member covers all its keys. A ban survives a restart.",
+                "",
+                "Example:",
+                "  quorate peers ban acme --time 2h"
+            })
     int ban(
             @Mixin ClientOptions node,
-            @Parameters(paramLabel = "PEER_ID", description = "The peer id, as shown by quorate peers.") String peer,
+            @Parameters(paramLabel = "TARGET", description = TARGET) String target,
             @Option(
                             names = "--time",
                             paramLabel = "TIME",
@@ -132,14 +144,66 @@ public final class PeersCommand extends ClientCommand<Peers> {
             throws InterruptedException {
         long seconds = OperatorException.check("--time: \"" + time + "\" ", () -> Durations.parse(time))
                 .toSeconds();
-        var result =
-                node.client().call("net.ban", Json.object().put("peer", peer).put("seconds", seconds), Banned.class);
+        var result = node.client()
+                .call("net.ban", Json.object().put("target", target).put("seconds", seconds), Banned.class);
         if (!node.printed(result, terminal)) {
-            terminal.show(
-                    result.banned()
-                            ? "banned " + result.id() + " for " + time
-                            : "not banned: it is one of the node's --reserved-nodes");
+            showBan(result, time);
         }
-        return result.banned() ? 0 : 1;
+        return result.ban().isPresent() ? 0 : 1;
+    }
+
+    private void showBan(Banned result, String time) {
+        if (result.ban().isEmpty()) {
+            terminal.show("not banned: it is one of the node's --reserved-nodes");
+            return;
+        }
+        Ban ban = result.ban().get();
+        terminal.show("banned " + label(ban) + " for " + time);
+        if (!ban.member() || result.connectedPower().compareTo(result.quorumPower()) >= 0) {
+            return;
+        }
+        String remaining = result.unbannedPower().compareTo(result.quorumPower()) < 0
+                ? "not banned have a voting power of " + result.unbannedPower()
+                : "connected and not banned have a voting power of " + result.connectedPower();
+        terminal.show("warning: the validators that are " + remaining + ", but a quorum needs " + result.quorumPower());
+        terminal.show("This node now depends on other nodes to relay the missing votes, and the chain may halt.");
+        terminal.show("To lift the ban, run: quorate peers unban " + ban.target());
+    }
+
+    private static String label(Ban ban) {
+        return (ban.member() ? "member " : "peer ") + ban.target();
+    }
+
+    @Command(
+            name = "unban",
+            header = "Lift the ban of a member or a peer.",
+            footer = {"", "Example:", "  quorate peers unban acme"})
+    int unban(@Mixin ClientOptions node, @Parameters(paramLabel = "TARGET", description = TARGET) String target)
+            throws InterruptedException {
+        var result = node.client().call("net.unban", Json.object().put("target", target), Unbanned.class);
+        if (!node.printed(result, terminal)) {
+            if (result.lifted().isEmpty()) {
+                terminal.show(target + " is not banned: see quorate peers bans");
+            }
+            result.lifted().forEach(lifted -> terminal.show("lifted the ban of " + lifted));
+        }
+        return result.lifted().isEmpty() ? 1 : 0;
+    }
+
+    @Command(
+            name = "bans",
+            header = "List the members and peers that the node's operator has banned.",
+            footer = {"", "Example:", "  quorate peers bans"})
+    int bans(@Mixin ClientOptions node) throws InterruptedException {
+        var result = node.client().call("net.bans", Bans.class);
+        if (!node.printed(result, terminal)) {
+            if (result.bans().isEmpty()) {
+                terminal.show("no bans");
+            }
+            for (Ban ban : result.bans()) {
+                terminal.show(label(ban) + " is banned for another " + ban.leftMillis() / 1_000 + " s");
+            }
+        }
+        return 0;
     }
 }

@@ -129,6 +129,16 @@ final class Attacker implements AutoCloseable {
                 .map(key -> new Identity(key, genesis.chain(), Chains.votes(genesis), validator));
     }
 
+    /** A node key that no node has seen, and for which the consensus key vouches. */
+    Identity freshIdentity() {
+        NodeKey key = NodeKey.of(derivedSeed(keys.consensus(), "node " + nextNumber()));
+        return new Identity(
+                key,
+                genesis.chain(),
+                Chains.votes(genesis),
+                Optional.of(keys.consensus().signer()));
+    }
+
     void release(Identity identity) {
         idleKeys.add(identity.nodeKey());
     }

@@ -2,10 +2,12 @@ package io.quorate.cli.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.CommandResult;
 import io.quorate.cli.hostile.Attack.Delivery;
 import io.quorate.cli.hostile.Attack.Manner;
 import io.quorate.cli.hostile.Attacker.Role;
 import io.quorate.client.QuorateClient;
+import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
@@ -176,6 +178,59 @@ class HostileMemberTest extends AttackFixture {
 
         assertThat(storedBytes()).isBetween(SMALL_BUDGET / 2, withOvershoot(SMALL_BUDGET));
         assertChainIsUnharmed(1);
+    }
+
+    @Test
+    @Tag("full")
+    void aBannedValidatorCannotReturnWithAFreshNodeKey() throws Exception {
+        start(Role.VALIDATOR, LARGE_BUDGET);
+        Identity first = attacker.freshIdentity();
+        try (Link link = dialAlice(first)) {
+            judge.await(
+                    "the attacker is connected",
+                    () -> cluster.node("alice").node().peers().stream()
+                            .anyMatch(peer -> peer.id().equals(first.nodeKey().peerId())));
+            runOnAlice("peers ban " + first.nodeKey().peerId());
+            judge.await("the connection is closed", () -> !link.isOpen());
+        }
+
+        assertAliceRefuses(attacker.freshIdentity());
+        assertAliceRefuses(attacker.takeIdentity().orElseThrow());
+        assertChainIsUnharmed(1);
+        assertThat(runOnAlice("diagnose")).contains("quorate peers unban mallory");
+
+        cluster.restart("alice");
+        assertAliceRefuses(attacker.freshIdentity());
+        assertThat(runOnAlice("peers bans")).contains("mallory");
+
+        runOnAlice("peers unban mallory");
+        try (Link link = dialAlice(attacker.freshIdentity())) {
+            assertThat(link.verdict()).isCompletedWithValue(true);
+        }
+    }
+
+    /** Connects, and waits until the node has accepted or refused the hello. */
+    private Link dialAlice(Identity identity) throws Exception {
+        Link link = attacker.dial(identity, cluster.node("alice").address());
+        link.send(attacker.handshake(identity));
+        judge.await("alice has answered the hello", link.verdict()::isDone);
+        return link;
+    }
+
+    private void assertAliceRefuses(Identity identity) throws Exception {
+        try (Link link = dialAlice(identity)) {
+            assertThat(link.verdict())
+                    .as("whether alice accepts the banned member")
+                    .isCompletedWithValue(false);
+            assertThat(link.refusal()).startsWith("banned for");
+        }
+    }
+
+    private String runOnAlice(String command) {
+        CommandResult result =
+                CommandResult.of((command + " --rpc " + cluster.node("alice").rpcUrl()).split(" "));
+        assertThat(result.status()).as(result.toString()).isZero();
+        return result.out();
     }
 
     /**

@@ -149,19 +149,13 @@ class DiagnosisTest {
 
     @Test
     void aFloodingValidatorIsNamed() {
-        health.putArray("flooding")
-                .addObject()
-                .put("name", "bob")
-                .put("signaturesPerSecond", 22_500)
-                .putArray("peers")
-                .add("12D3bob");
+        health.putArray("flooding").addObject().put("name", "bob").put("signaturesPerSecond", 22_500);
 
         assertThat(diagnosis().finalizes()).isTrue();
         assertThat(diagnosis().lines())
                 .contains("flooding    bob sends 22500 signatures per second, far more than the chain needs");
         assertThat(diagnosis().advice())
-                .contains(
-                        "operator of bob", "or forwards a flood", "only if it is faulty", "quorate peers ban 12D3bob");
+                .contains("operator of bob", "or forwards a flood", "only if it is faulty", "quorate peers ban bob");
     }
 
     @Test
@@ -221,15 +215,14 @@ class DiagnosisTest {
         health.putArray("banned")
                 .addObject()
                 .put("name", "bob")
-                .put("peer", "12D3bob")
+                .put("target", "bob")
                 .put("leftMillis", 90_500);
 
         assertThat(diagnosis().lines())
                 .contains("banned      this node refuses bob for another 90 s")
                 .noneMatch(line -> line.startsWith("missing"));
         assertThat(diagnosis().advice())
-                .isEqualTo(
-                        "an operator of this node has banned the node of bob (quorate peers ban 12D3bob --time 1s lifts the ban)");
+                .isEqualTo("an operator of this node has banned bob (quorate peers unban bob lifts the ban)");
     }
 
     @Test

@@ -132,8 +132,7 @@ final class Connector implements AutoCloseable {
             throw e;
         }
         this.control = group.next();
-        this.dialer = new Dialer(
-                control, config, identity.nodeKey().peerId(), peerTable, reputation, book, random, this::dial);
+        this.dialer = new Dialer(control, config, identity.nodeKey().peerId(), peerTable, book, random, this::dial);
         this.environment = new Environment(
                 identity,
                 random.nextLong(),

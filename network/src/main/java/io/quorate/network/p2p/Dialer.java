@@ -1,15 +1,11 @@
 package io.quorate.network.p2p;
 
 import io.netty.channel.EventLoop;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.memory.BoundedMap;
 import io.quorate.network.p2p.admission.AdmissionDecision;
 import io.quorate.network.p2p.discovery.PeerBook;
-import io.quorate.network.p2p.discovery.PeerRecord;
-import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.AddressRange;
-import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +66,6 @@ final class Dialer {
     private final NetworkConfig config;
     private final PeerId own;
     private final PeerTable peerTable;
-    private final Reputation reputation;
     private final PeerBook book;
     private final Random random;
     private final Dial dial;
@@ -108,7 +103,6 @@ final class Dialer {
             NetworkConfig config,
             PeerId own,
             PeerTable peerTable,
-            Reputation reputation,
             PeerBook book,
             Random random,
             Dial dial) {
@@ -116,7 +110,6 @@ final class Dialer {
         this.config = config;
         this.own = own;
         this.peerTable = peerTable;
-        this.reputation = reputation;
         this.book = book;
         this.random = random;
         this.dial = dial;
@@ -327,18 +320,12 @@ final class Dialer {
      * it may prove a consensus key.
      */
     private boolean isRefused(PeerId peer, Target target) {
-        return target.fixed.isEmpty() && peerTable.decide(peer, consensusKey(peer)) instanceof AdmissionDecision.Denied;
+        return target.fixed.isEmpty()
+                && peerTable.decide(peer, book.consensusKey(peer)) instanceof AdmissionDecision.Denied;
     }
 
     private boolean isBanned(PeerId peer) {
-        return !peerTable.isReserved(peer)
-                && reputation
-                        .banned(peer, peerTable.isExempt(peer, consensusKey(peer)))
-                        .isPresent();
-    }
-
-    private Optional<PublicKey> consensusKey(PeerId peer) {
-        return book.record(peer).flatMap(PeerRecord::validator).map(Hello.ValidatorProof::key);
+        return peerTable.banned(peer, book.consensusKey(peer)).isPresent();
     }
 
     private boolean hasFailed(Multiaddr address, long now) {

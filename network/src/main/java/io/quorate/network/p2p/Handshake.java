@@ -18,11 +18,13 @@ import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.PrintableText;
 import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Transport;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -148,11 +150,11 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         remote = peer;
-        // At this point only bans by the operator apply. The peer's hello may still show that it is a validator, and
-        // validators are never banned for faults.
-        Optional<ConnectionRefusal> ban = ban(peer, true);
-        if (ban.isPresent()) {
-            refuse(ctx, ban.get());
+        // Only the operator's ban of this peer id applies yet. All other bans depend on the member that the hello
+        // shows.
+        Optional<Duration> ban = environment.reputation().bannedByOperator(new BanTarget.Peer(peer));
+        if (ban.isPresent() && !environment.peerTable().isReserved(peer)) {
+            refuse(ctx, ConnectionRefusal.banned(ban.get(), Optional.empty()));
             return;
         }
         NetworkConfig config = environment.config();
@@ -164,14 +166,6 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 config.name());
         provenKey = own.validator().map(Hello.ValidatorProof::key);
         write(ctx, FrameKind.HELLO, own.encode());
-    }
-
-    private Optional<ConnectionRefusal> ban(PeerId peer, boolean exempt) {
-        return environment
-                .reputation()
-                .banned(peer, exempt)
-                .filter(any -> !environment.peerTable().isReserved(peer))
-                .map(left -> ConnectionRefusal.banned(left, Optional.empty()));
     }
 
     @Override
@@ -209,10 +203,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         Hello theirs = Hello.decode(encoded);
-        boolean exempt =
-                environment.peerTable().isExempt(peer, theirs.validator().map(Hello.ValidatorProof::key));
         Optional<ConnectionRefusal> refusal = theirs.refusal(environment.identity(), peer)
-                .or(() -> ban(peer, exempt))
                 .or(() -> environment
                         .peerTable()
                         .refusal(peer, inbound(), theirs, ctx.channel().remoteAddress()));

@@ -13,6 +13,7 @@ import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Origin;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.gossip.Reputation.Sanction;
 import io.quorate.protocol.port.Network;
@@ -23,6 +24,7 @@ import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -96,11 +98,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
         this.config = config;
         this.codec = codec;
         this.book = new PeerBook(identity, random);
-        this.peerTable = new PeerTable(id(), config);
         this.reputation = new Reputation(
                 System::currentTimeMillis,
                 config.times().initialBan(),
                 config.times().maxBan());
+        this.peerTable = new PeerTable(id(), config, reputation);
     }
 
     /**
@@ -214,27 +216,75 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     /**
-     * Bans a peer for a time at the operator's request; false if the peer is reserved, because those are never banned.
+     * Bans a member or a peer for a time at the operator's request, and closes its connections.
+     *
+     * @return whom the ban names, which is the member if the peer has one; empty for a reserved peer of no member, which is
+     *     never banned
      */
-    public boolean ban(PeerId peer, Duration time) {
-        if (peerTable.isReserved(peer)) {
-            return false;
+    public Optional<BanTarget> ban(BanTarget requested, Duration time) {
+        BanTarget target = resolve(requested);
+        if (target instanceof BanTarget.Peer peer && peerTable.isReserved(peer.id())) {
+            return Optional.empty();
         }
-        reputation.ban(peer, time);
-        peerTable
-                .find(peer)
-                .ifPresent(connection -> connection.refuse(ConnectionRefusal.banned(time, Optional.empty())));
-        return true;
+        reputation.ban(target, time);
+        peerTable.review();
+        return Optional.of(target);
     }
 
-    /** A peer that this node refuses, and for how much longer. */
-    public record Ban(PeerId peer, Duration left) {}
+    /** Lifts the ban of a member, or those of a peer and of its member. Returns whom the lifted bans named. */
+    public List<BanTarget> unban(BanTarget requested) {
+        List<BanTarget> lifted = new ArrayList<>();
+        for (BanTarget target : List.of(requested, resolve(requested))) {
+            if (reputation.unban(target)) {
+                lifted.add(target);
+            }
+        }
+        wakeDialer();
+        return lifted;
+    }
 
-    /** The operator's ban of a validator's node; empty if it has none. */
+    /** Replaces a peer by its member, if the chain, a connection or the peer's record shows one. */
+    private BanTarget resolve(BanTarget target) {
+        if (!(target instanceof BanTarget.Peer peer)) {
+            return target;
+        }
+        Optional<String> member = peerTable.member(peer.id());
+        if (member.isEmpty() && !peerTable.isConnected(peer.id())) {
+            member = peerTable
+                    .decide(peer.id(), book.consensusKey(peer.id()))
+                    .principal()
+                    .member();
+        }
+        return member.isPresent() ? new BanTarget.Member(member.get()) : target;
+    }
+
+    /** A ban by the operator, and its remaining time. */
+    public record Ban(BanTarget target, Duration left) {}
+
+    /** The operator's bans that are in force, oldest first. */
+    public List<Ban> bans() {
+        return reputation.operatorBans().stream()
+                .flatMap(ban -> inForce(ban.target()).stream())
+                .toList();
+    }
+
+    /** The operator's ban that separates this node from a validator of the current set, if there is one. */
     public Optional<Ban> banOf(PublicKey validator) {
-        return book.peerOf(validator)
-                .filter(peer -> !peerTable.isReserved(peer))
-                .flatMap(peer -> reputation.banned(peer, true).map(left -> new Ban(peer, left)));
+        String member = peerTable.policy().roster().consensusKeys().get(validator);
+        if (member == null || identity.consensusKey().equals(Optional.of(validator))) {
+            return Optional.empty();
+        }
+        Optional<Ban> ofMember = inForce(new BanTarget.Member(member));
+        Optional<PeerId> peer = book.peerOf(validator);
+        if (ofMember.isPresent() || peer.isEmpty() || peerTable.isReserved(peer.get())) {
+            return ofMember;
+        }
+        // The peer id may have been banned before this node knew its member.
+        return inForce(new BanTarget.Peer(peer.get()));
+    }
+
+    private Optional<Ban> inForce(BanTarget target) {
+        return reputation.bannedByOperator(target).map(left -> new Ban(target, left));
     }
 
     /** Sets the validators of the current set, which have slots of their own. */

@@ -11,8 +11,11 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.network.transport.AddressRange;
 import io.quorate.network.transport.Origin;
+import io.quorate.protocol.gossip.BanTarget;
+import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.PeerId;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -53,6 +56,7 @@ final class PeerTable {
 
     private final PeerId own;
     private final NetworkConfig config;
+    private final Reputation reputation;
     private volatile Set<PeerId> reserved;
     /** Peers that the operator named without reserving them: bootnodes, and peers added while the node runs. */
     private final Set<PeerId> named = ConcurrentHashMap.newKeySet();
@@ -66,9 +70,10 @@ final class PeerTable {
     /** The given policy with the validators. */
     private volatile AdmissionPolicy policy = given;
 
-    PeerTable(PeerId own, NetworkConfig config) {
+    PeerTable(PeerId own, NetworkConfig config, Reputation reputation) {
         this.own = own;
         this.config = config;
+        this.reputation = reputation;
         this.reserved = peers(config.reserved());
         this.named.addAll(peers(config.bootnodes()));
     }
@@ -158,18 +163,32 @@ final class PeerTable {
                 .or(() -> Optional.ofNullable(departedMembers.get(peer)).filter(any -> !isConnected(peer)));
     }
 
-    /** Whether a peer that proves this consensus key is never banned for faults (network.md, Defence). */
-    boolean isExempt(PeerId peer, Optional<PublicKey> consensusKey) {
-        return isReserved(peer)
-                || decide(peer, consensusKey).principal().member().isPresent();
+    /** The remaining time of the ban that applies to a peer that proves this consensus key (network.md, Defence). */
+    Optional<Duration> banned(PeerId peer, Optional<PublicKey> consensusKey) {
+        Optional<String> member = decide(peer, consensusKey).principal().member();
+        if (member.isPresent()) {
+            Optional<Duration> left = reputation.bannedByOperator(new BanTarget.Member(member.get()));
+            if (left.isPresent()) {
+                return left;
+            }
+        }
+        return isReserved(peer) ? Optional.empty() : reputation.banned(peer, member.isPresent());
     }
 
     private AdmissionDecision decide(PeerId peer, Hello hello) {
         return decide(peer, hello.validator().map(Hello.ValidatorProof::key));
     }
 
-    private synchronized void review() {
-        open.values().forEach(connection -> connection.onDecision(decide(connection.id(), connection.hello())));
+    /** Applies the policy and the bans to the connected peers. */
+    synchronized void review() {
+        for (PeerConnection connection : open.values()) {
+            Optional<Duration> ban = banned(connection.id(), connection.consensusKey());
+            if (ban.isEmpty()) {
+                connection.onDecision(decide(connection.id(), connection.hello()));
+            } else if (!connection.isClosing()) {
+                connection.refuse(ConnectionRefusal.banned(ban.get(), Optional.empty()));
+            }
+        }
     }
 
     /** The key that a connected peer proved, if it is that of a current validator. */
@@ -205,6 +224,10 @@ final class PeerTable {
      * @param remote the connection's remote address
      */
     Optional<ConnectionRefusal> refusal(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
+        Optional<Duration> ban = banned(peer, hello.validator().map(Hello.ValidatorProof::key));
+        if (ban.isPresent()) {
+            return Optional.of(ConnectionRefusal.banned(ban.get(), Optional.empty()));
+        }
         if (decide(peer, hello) instanceof AdmissionDecision.Denied refused) {
             return Optional.of(ConnectionRefusal.of(refused.cause()));
         }

@@ -28,8 +28,8 @@ class ClosedConnectionTest {
     private static final long NO_TIMER = -1;
 
     private final NetworkConfig config = TestPeer.config(1);
-    private final Environment environment =
-            TestEnvironment.of(config, new PeerTable(TestPeer.key(1).peerId(), config));
+    private final Environment environment = TestEnvironment.of(
+            config, new PeerTable(TestPeer.key(1).peerId(), config, TestEnvironment.reputation(config)));
 
     @Test
     void theHandshakeTimerEndsWithTheConnection() {

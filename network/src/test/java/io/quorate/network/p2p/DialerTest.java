@@ -13,7 +13,6 @@ import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.transport.Origin;
-import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -35,11 +34,7 @@ class DialerTest {
                     loop,
                     config,
                     own.peerId(),
-                    new PeerTable(own.peerId(), config),
-                    new Reputation(
-                            System::currentTimeMillis,
-                            config.times().initialBan(),
-                            config.times().maxBan()),
+                    new PeerTable(own.peerId(), config, TestEnvironment.reputation(config)),
                     new PeerBook(TestPeer.identity(1), new Random(1)),
                     new Random(1),
                     (peer, address, announced, ending) -> {});
@@ -87,8 +82,7 @@ class DialerTest {
                     loop,
                     config,
                     id,
-                    new PeerTable(id, config),
-                    new Reputation(System::currentTimeMillis, hour, hour),
+                    new PeerTable(id, config, TestEnvironment.reputation(config)),
                     book,
                     new Random(1),
                     (peer, address, announced, ending) -> dials.incrementAndGet());
@@ -153,8 +147,7 @@ class DialerTest {
                             loop,
                             config,
                             id,
-                            new PeerTable(id, config),
-                            new Reputation(System::currentTimeMillis, hour, hour),
+                            new PeerTable(id, config, TestEnvironment.reputation(config)),
                             book,
                             new Random(1),
                             (peer, address, announced, ending) -> dials.incrementAndGet())

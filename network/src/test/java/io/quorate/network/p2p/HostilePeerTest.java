@@ -20,6 +20,7 @@ import io.quorate.network.p2p.discovery.PeersMessage;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
@@ -454,7 +455,8 @@ class HostilePeerTest {
                 alice.network().broadcast(REQUEST);
             }
 
-            assertThat(alice.network().ban(deaf.id(), Duration.ofMinutes(1))).isTrue();
+            assertThat(alice.network().ban(new BanTarget.Peer(deaf.id()), Duration.ofMinutes(1)))
+                    .isPresent();
 
             alice.await(Event.Disconnected.class, event -> event.peer().equals(deaf.id()));
         }

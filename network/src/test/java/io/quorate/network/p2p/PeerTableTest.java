@@ -9,8 +9,11 @@ import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.NodeKey;
+import io.quorate.protocol.gossip.BanTarget;
+import io.quorate.protocol.gossip.Reputation;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +26,17 @@ class PeerTableTest {
     private static final Signer VALIDATOR = SignatureSchemes.ed25519().signer(new byte[32]);
 
     private final NetworkConfig config = TestPeer.config(1);
-    private final PeerTable peerTable = new PeerTable(OWN.peerId(), config);
+    private final Reputation reputation = TestEnvironment.reputation(config);
+    private final PeerTable peerTable = new PeerTable(OWN.peerId(), config, reputation);
+
+    /** Otherwise a peer could evade a ban by delaying the last frame of a handshake. */
+    @Test
+    void aBanAppliesToAConnectionWhoseHelloWasAcceptedBefore() {
+        PeerConnection pending = connection(2, "10.1.2.3", Optional.empty());
+        reputation.ban(new BanTarget.Peer(pending.id()), Duration.ofHours(1));
+
+        assertThat(register(pending)).isPresent();
+    }
 
     /** network.md, Discovery. Otherwise a few silent connections would keep every new node of their provider away. */
     @Test

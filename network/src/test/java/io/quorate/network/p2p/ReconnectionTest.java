@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.network.p2p.TestPeer.Event;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.ChainId;
@@ -162,7 +163,8 @@ class ReconnectionTest {
 
             alice.network().reserve(List.of());
             assertThat(alice.network().peer(bob.id()).map(PeerInfo::reserved)).contains(false);
-            assertThat(alice.network().ban(bob.id(), Duration.ofHours(1))).isTrue();
+            assertThat(alice.network().ban(new BanTarget.Peer(bob.id()), Duration.ofHours(1)))
+                    .isPresent();
             alice.awaitNth(2, Event.Disconnected.class, event -> event.peer().equals(bob.id()));
         }
     }

@@ -29,6 +29,13 @@ final class TestEnvironment {
         return new Rate(Resource.PEER_RECORDS.limit(), Clocks.system());
     }
 
+    static Reputation reputation(NetworkConfig config) {
+        return new Reputation(
+                System::currentTimeMillis,
+                config.times().initialBan(),
+                config.times().maxBan());
+    }
+
     static Environment of(NetworkConfig config, PeerTable peerTable) {
         Identity own = TestPeer.identity(1);
         PeerBook book = new PeerBook(own, new Random(1));
@@ -42,10 +49,7 @@ final class TestEnvironment {
                 new IgnoringListener(),
                 new Traffic(),
                 peerTable,
-                new Reputation(
-                        System::currentTimeMillis,
-                        config.times().initialBan(),
-                        config.times().maxBan()),
+                reputation(config),
                 new PeerExchange(
                         new OwnRecord(own, listen, List.of(), config.reservedOnly()),
                         book,

@@ -108,7 +108,7 @@ public record Setting<T>(
     static final Setting<Boolean> MDNS =
             flag("mdns", "Find this chain's other nodes on the local network, by multicast DNS.");
     static final Setting<List<String>> RESERVED_NODES =
-            list("reserved-nodes", "ADDR[,ADDR...]", "Peers that are always connected and never banned.");
+            list("reserved-nodes", "ADDR[,ADDR...]", "Peers that are always connected, unless you ban their member.");
     static final Setting<NodeConfig.Peers> PEERS = of(
             "peers",
             "members|open",

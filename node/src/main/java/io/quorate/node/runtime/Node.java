@@ -20,6 +20,7 @@ import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.health.WaitingRequests;
 import io.quorate.node.log.RequestLog;
 import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockHeader;
@@ -250,12 +251,25 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public boolean ban(PeerId peer, Duration time) {
-        boolean banned = parts.peers.network.ban(peer, time);
-        if (banned) {
-            LOG.warn("banned {} for {} s at the operator's request", peer.text(), time.toSeconds());
+    public Optional<BanTarget> ban(BanTarget target, Duration time) {
+        Optional<BanTarget> banned = parts.peers.network.ban(target, time);
+        if (banned.isPresent()) {
+            LOG.warn(
+                    "banned {} for {} s at the operator's request", banned.get().text(), time.toSeconds());
         }
         return banned;
+    }
+
+    @Override
+    public List<BanTarget> unban(BanTarget target) {
+        List<BanTarget> lifted = parts.peers.network.unban(target);
+        lifted.forEach(one -> LOG.info("lifted the ban of {} at the operator's request", one.text()));
+        return lifted;
+    }
+
+    @Override
+    public List<PeerNetwork.Ban> bans() {
+        return parts.peers.network.bans();
     }
 
     @Override

@@ -14,12 +14,12 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -106,8 +106,14 @@ public interface NodeService {
      */
     CompletableFuture<Boolean> addPeer(Multiaddr address);
 
-    /** Bans a peer for a time; false if the peer is reserved, because those are never banned. */
-    boolean ban(PeerId peer, Duration time);
+    /** Bans a member or a peer for a time, as {@link PeerNetwork#ban} does. */
+    Optional<BanTarget> ban(BanTarget target, Duration time);
+
+    /** Lifts a ban, as {@link PeerNetwork#unban} does. */
+    List<BanTarget> unban(BanTarget target);
+
+    /** The operator's bans that are in force. */
+    List<PeerNetwork.Ban> bans();
 
     /**
      * Creates a snapshot of the store on disk. Completes on a thread of the node; with {@link
@@ -141,7 +147,7 @@ public interface NodeService {
     /** The members that have recently exceeded their share of this node, or committed a fault. */
     List<Offenders.Offender> offenders();
 
-    /** The operator's ban of a validator's node; empty if it has none. */
+    /** The operator's ban that separates this node from a validator, if there is one. */
     Optional<PeerNetwork.Ban> banOf(PublicKey validator);
 
     /**

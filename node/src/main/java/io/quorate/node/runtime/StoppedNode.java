@@ -26,6 +26,7 @@ import io.quorate.node.log.ModuleErrorLog;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.core.SeenTransactions;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
@@ -41,7 +42,6 @@ import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
@@ -195,8 +195,18 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public boolean ban(PeerId peer, Duration time) {
-        return false;
+    public Optional<BanTarget> ban(BanTarget target, Duration time) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<BanTarget> unban(BanTarget target) {
+        return List.of();
+    }
+
+    @Override
+    public List<PeerNetwork.Ban> bans() {
+        return List.of();
     }
 
     @Override

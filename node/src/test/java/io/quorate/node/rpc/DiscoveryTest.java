@@ -83,6 +83,8 @@ class DiscoveryTest {
                             "net.peers",
                             "net.addPeer",
                             "net.ban",
+                            "net.bans",
+                            "net.unban",
                             "node.snapshot",
                             "node.prune",
                             "node.rotateKey",

@@ -33,6 +33,7 @@ import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.Isolation.Isolated;
@@ -128,6 +129,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private final List<List<Transaction>> batches = new ArrayList<>();
     private final List<Runnable> listeners = new ArrayList<>();
     private final List<String> operatorCalls = new ArrayList<>();
+    private final List<PeerNetwork.Ban> bans = new ArrayList<>();
     private volatile Runnable onRead = () -> {};
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
@@ -522,9 +524,20 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
-    public synchronized boolean ban(PeerId peer, Duration time) {
-        operatorCalls.add("ban " + peer.text() + " " + time.toSeconds());
-        return true;
+    public synchronized Optional<BanTarget> ban(BanTarget target, Duration time) {
+        operatorCalls.add("ban " + target.text() + " " + time.toSeconds());
+        bans.add(new PeerNetwork.Ban(target, time));
+        return Optional.of(target);
+    }
+
+    @Override
+    public synchronized List<BanTarget> unban(BanTarget target) {
+        return bans.removeIf(ban -> ban.target().equals(target)) ? List.of(target) : List.of();
+    }
+
+    @Override
+    public synchronized List<PeerNetwork.Ban> bans() {
+        return List.copyOf(bans);
     }
 
     @Override

@@ -309,7 +309,9 @@ class GoldenAnswersTest {
         call("token.revoke", "['ci']");
         call("net.peers", "[]");
         call("net.addPeer", "['/ip4/127.0.0.1/tcp/30333/p2p/" + PEER + "']");
-        call("net.ban", "{'peer':'" + PEER + "','seconds':60}");
+        call("net.ban", "{'target':'" + PEER + "','seconds':60}");
+        call("net.bans", "[]");
+        call("net.unban", "['" + PEER + "']");
         call("node.snapshot", "[]");
         call("node.prune", "[1000]");
         call("node.prune", "[999]");

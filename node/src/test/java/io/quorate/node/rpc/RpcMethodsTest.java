@@ -331,6 +331,7 @@ class RpcMethodsTest {
                 "kv.put",
                 "net.addPeer",
                 "net.ban",
+                "net.unban",
                 "node.prune")) {
             assertThat(code(calls, method, false)).as(method).isEqualTo(-32007);
             assertThat(code(calls, method, true)).as(method).isEqualTo(-32602);
@@ -585,7 +586,7 @@ class RpcMethodsTest {
         String address = "['/ip4/127.0.0.1/tcp/30333/p2p/" + peer + "']";
         assertThat(rpc.result("net.addPeer", address).get("added").booleanValue())
                 .isTrue();
-        rpc.result("net.ban", "{'peer':'" + peer + "','seconds':60}");
+        rpc.result("net.ban", "{'target':'" + peer + "','seconds':60}");
         assertThat(rpc.node.operatorCalls())
                 .containsExactly("dial /ip4/127.0.0.1/tcp/30333/p2p/" + peer, "ban " + peer + " 60");
         assertThat(rpc.result("net.addPeer", address).get("added").booleanValue())
@@ -598,7 +599,7 @@ class RpcMethodsTest {
                     .isEqualTo("address");
         }
         assertThat(rpc.error("net.ban", "['nobody']").at("/data/parameter").textValue())
-                .isEqualTo("peer");
+                .isEqualTo("target");
     }
 
     @Test
@@ -783,6 +784,8 @@ class RpcMethodsTest {
                         "net.addPeer",
                         "['/ip4/127.0.0.1/tcp/1/p2p/12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp']"),
                 List.of("net.ban", "['12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp', 60]"),
+                List.of("net.bans", "[]"),
+                List.of("net.unban", "['12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp']"),
                 List.of("net.peers", "[]"),
                 List.of("token.create", "['ci', '" + "00".repeat(32) + "', ['read']]"),
                 List.of("token.list", "[]"),

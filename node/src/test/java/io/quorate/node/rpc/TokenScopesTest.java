@@ -98,7 +98,13 @@ class TokenScopesTest {
         assertThat(reads)
                 .contains("chain.head", "system.get_state", "chain.receipt", "subscribe", "tx.wait")
                 .doesNotContain(
-                        "system.register", "system.quorum.open", "kv.put", "module.call", "net.addPeer", "net.ban")
+                        "system.register",
+                        "system.quorum.open",
+                        "kv.put",
+                        "module.call",
+                        "net.addPeer",
+                        "net.ban",
+                        "net.unban")
                 .noneMatch(name -> name.startsWith("token.") || name.startsWith("node.") || name.endsWith(".submit"));
         Set<String> submits = allowedMethods("writer");
         assertThat(submits.containsAll(reads) && submits.removeAll(reads)).isTrue();

@@ -16,11 +16,11 @@ import java.util.function.LongSupplier;
  * validator look faulty would halt the chain for as long as the bans last. Any other peer gets a penalty score, which
  * halves every ten minutes. At {@link #BAN_THRESHOLD} the peer is banned, each time for twice as long.
  *
- * <p>The operator's bans are kept apart, because they hold for every peer and are the only ones that are stored. Each of
- * the two tables holds {@link #MAX_PEERS} peers, and then forgets the one with the oldest fault or ban. Thread-safe.
+ * <p>The operator's bans are kept apart, because they may name a member and are the only ones that are stored. Each of
+ * the two tables holds {@link #MAX_PEERS} entries, and then forgets the one with the oldest fault or ban. Thread-safe.
  */
 public final class Reputation {
-    /** The maximum number of peers with a penalty score, and of those that the operator has banned. */
+    /** The maximum number of peers with a penalty score, and of the operator's bans. */
     public static final int MAX_PEERS = 4_096;
 
     static final int BAN_THRESHOLD = 100;
@@ -43,7 +43,7 @@ public final class Reputation {
     }
 
     /** A ban by the operator, which ends at a time of the wall clock. */
-    public record OperatorBan(PeerId peer, long untilMillis) {}
+    public record OperatorBan(BanTarget target, long untilMillis) {}
 
     private static final class Standing {
         private double score;
@@ -60,7 +60,7 @@ public final class Reputation {
     private final Duration first;
     private final Duration longest;
     private final Map<PeerId, Standing> standings = new LinkedHashMap<>();
-    private final Map<PeerId, OperatorBan> operatorBans = new LinkedHashMap<>();
+    private final Map<BanTarget, OperatorBan> operatorBans = new LinkedHashMap<>();
     private long changes;
 
     /**
@@ -109,9 +109,9 @@ public final class Reputation {
         return new Sanction.Ban(standing.lastBan);
     }
 
-    private static <T> void putLast(Map<PeerId, T> table, PeerId peer, T value) {
-        table.remove(peer);
-        table.put(peer, value);
+    private static <K, V> void putLast(Map<K, V> table, K key, V value) {
+        table.remove(key);
+        table.put(key, value);
         if (table.size() > MAX_PEERS) {
             table.remove(table.keySet().iterator().next());
         }
@@ -123,29 +123,52 @@ public final class Reputation {
         return standing == null ? 0 : (int) Math.round(standing.scoreAt(wallMillis.getAsLong()));
     }
 
-    /** Bans a peer for this time at the operator's request. That replaces any earlier ban, so a short one lifts it. */
-    public synchronized void ban(PeerId peer, Duration time) {
-        standings.remove(peer);
-        putLast(operatorBans, peer, new OperatorBan(peer, wallMillis.getAsLong() + time.toMillis()));
+    /** Bans a member or a peer for this time at the operator's request. That replaces any earlier ban. */
+    public synchronized void ban(BanTarget target, Duration time) {
+        unban(target);
+        putLast(operatorBans, target, new OperatorBan(target, wallMillis.getAsLong() + time.toMillis()));
         changes++;
     }
 
+    /** Lifts the operator's ban, and a peer's ban for faults. Returns whether either was in force. */
+    public synchronized boolean unban(BanTarget target) {
+        boolean wasBanned = bannedByOperator(target).isPresent();
+        if (target instanceof BanTarget.Peer peer) {
+            wasBanned = banned(peer.id(), false).isPresent();
+            standings.remove(peer.id());
+        }
+        if (operatorBans.remove(target) != null) {
+            changes++;
+        }
+        return wasBanned;
+    }
+
+    /** Returns the remaining time of the operator's ban, or nothing if there is none. */
+    public synchronized Optional<Duration> bannedByOperator(BanTarget target) {
+        OperatorBan ban = operatorBans.get(target);
+        return ban == null ? Optional.empty() : timeUntil(ban.untilMillis());
+    }
+
     /**
-     * Returns the remaining time of a peer's ban, or nothing if the peer is not banned.
+     * Returns the remaining time of the ban of a peer id, or nothing if there is none. Its member may still be banned.
      *
      * @param exempt as in {@link #penalize}. A ban for faults ends when its peer becomes a member
      */
     public synchronized Optional<Duration> banned(PeerId peer, boolean exempt) {
-        OperatorBan byOperator = operatorBans.get(peer);
+        OperatorBan byOperator = operatorBans.get(new BanTarget.Peer(peer));
         Standing standing = standings.get(peer);
         long until = Math.max(
                 byOperator == null ? 0 : byOperator.untilMillis(),
                 standing == null || exempt ? 0 : standing.bannedUntil);
+        return timeUntil(until);
+    }
+
+    private Optional<Duration> timeUntil(long until) {
         long left = until - wallMillis.getAsLong();
         return left > 0 ? Optional.of(Duration.ofMillis(left)) : Optional.empty();
     }
 
-    /** Returns the operator's bans that have not ended, for storing them. */
+    /** Returns the operator's bans that have not ended. */
     public synchronized List<OperatorBan> operatorBans() {
         long now = wallMillis.getAsLong();
         return operatorBans.values().stream()
@@ -158,11 +181,11 @@ public final class Reputation {
         // The stored time may come from a clock that was far ahead. It is capped, so that the ban still ends.
         long latest = wallMillis.getAsLong() + MAX_RESTORED.toMillis();
         for (OperatorBan ban : stored) {
-            putLast(operatorBans, ban.peer(), new OperatorBan(ban.peer(), Math.min(ban.untilMillis(), latest)));
+            putLast(operatorBans, ban.target(), new OperatorBan(ban.target(), Math.min(ban.untilMillis(), latest)));
         }
     }
 
-    /** Returns a counter that grows with each ban by the operator, so that the caller knows when to store the bans. */
+    /** Returns a counter that grows with each change of the operator's bans, so that the caller knows when to store them. */
     public synchronized long changes() {
         return changes;
     }

@@ -67,13 +67,22 @@ class ReputationTest {
     }
 
     @Test
-    void theOperatorCanBanAMemberAndLiftAnyBan() {
+    void theOperatorsBanReplacesABanForFaults() {
         reputation.penalize(BOB, PeerFault.WRONG_CHAIN, false);
-        reputation.ban(BOB, Duration.ofSeconds(1));
+        reputation.ban(new BanTarget.Peer(BOB), Duration.ofSeconds(1));
         assertThat(reputation.banned(BOB, true)).contains(Duration.ofSeconds(1));
 
         advance(Duration.ofSeconds(1));
         assertThat(reputation.banned(BOB, false)).isEmpty();
+    }
+
+    @Test
+    void theOperatorCanLiftABanForFaults() {
+        reputation.penalize(BOB, PeerFault.WRONG_CHAIN, false);
+
+        assertThat(reputation.unban(new BanTarget.Peer(BOB))).isTrue();
+        assertThat(reputation.banned(BOB, false)).isEmpty();
+        assertThat(reputation.unban(new BanTarget.Peer(BOB))).isFalse();
     }
 
     @Test
@@ -90,7 +99,7 @@ class ReputationTest {
 
     @Test
     void madeUpPeersDoNotPushOutABanOfTheOperator() {
-        reputation.ban(BOB, Duration.ofSeconds(30));
+        reputation.ban(new BanTarget.Peer(BOB), Duration.ofSeconds(30));
         Reputation restarted = newReputation();
         restarted.restore(reputation.operatorBans());
         for (Reputation each : List.of(reputation, restarted)) {

@@ -3,6 +3,7 @@ package io.quorate.network.p2p.discovery;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Hello.ValidatorProof;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.transport.AddressRange;
@@ -283,6 +284,11 @@ public final class PeerBook {
     /** The peers of the current set's validators, in random order. */
     public synchronized List<PeerId> validators() {
         return shuffled(validators.values());
+    }
+
+    /** The consensus key that a peer's record proves, if any. */
+    public Optional<PublicKey> consensusKey(PeerId peer) {
+        return record(peer).flatMap(PeerRecord::validator).map(Hello.ValidatorProof::key);
     }
 
     /** The peer of a validator of the current set, if it is known. */

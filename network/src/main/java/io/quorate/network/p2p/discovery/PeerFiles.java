@@ -8,6 +8,7 @@ import io.quorate.network.transport.AddressRange;
 import io.quorate.protocol.codec.MessageShape;
 import io.quorate.protocol.codec.MessageShape.Field;
 import io.quorate.protocol.codec.Parsing;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.gossip.Reputation.OperatorBan;
 import io.quorate.protocol.types.ValidatorSet;
@@ -36,6 +37,7 @@ public final class PeerFiles implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final int STOP_TIMEOUT_MS = 1_000;
     private static final int MAX_ID_BYTES = 64;
+    private static final int MAX_MEMBER_BYTES = 128;
     private static final int MAX_RANGE_BYTES = 64;
     private static final int MAX_RECORDS = PeerBook.MAX_HEARD + PeerBook.MAX_REACHED + ValidatorSet.LIMIT;
 
@@ -53,7 +55,10 @@ public final class PeerFiles implements AutoCloseable {
     private static final MessageShape BANS = MessageShape.of(
             "list of bans",
             Field.messages(
-                    1, MessageShape.of("ban", Field.bytes(1, MAX_ID_BYTES), Field.number(2)), Reputation.MAX_PEERS));
+                    1,
+                    MessageShape.of(
+                            "ban", Field.bytes(1, MAX_ID_BYTES), Field.number(2), Field.bytes(3, MAX_MEMBER_BYTES)),
+                    Reputation.MAX_PEERS));
 
     private final PeerBook book;
     private final Reputation reputation;
@@ -77,7 +82,7 @@ public final class PeerFiles implements AutoCloseable {
                 "reached",
                 PeerBook.MAX_REACHED * (ENTRY_OVERHEAD + MAX_ID_BYTES + MAX_RANGE_BYTES));
         this.bans = new ChecksummedFile(
-                directory.resolve("bans"), "bans", Reputation.MAX_PEERS * (ENTRY_OVERHEAD + MAX_ID_BYTES));
+                directory.resolve("bans"), "bans", Reputation.MAX_PEERS * (ENTRY_OVERHEAD + MAX_MEMBER_BYTES));
     }
 
     /** Loads the files into the book and the reputation, and then keeps the files up to date. */
@@ -133,8 +138,14 @@ public final class PeerFiles implements AutoCloseable {
 
     private void readBans(byte[] content) {
         reputation.restore(Parsing.parse(content, BANS, PeerWire.Bans.parser()).getBansList().stream()
-                .map(ban -> new OperatorBan(PeerIds.parse(ban.getPeerId()), ban.getUntil()))
+                .map(ban -> new OperatorBan(target(ban), ban.getUntil()))
                 .toList());
+    }
+
+    private static BanTarget target(PeerWire.Bans.Ban ban) {
+        return ban.hasMember()
+                ? new BanTarget.Member(ban.getMember())
+                : new BanTarget.Peer(PeerIds.parse(ban.getPeerId()));
     }
 
     /** Writes what has changed since the last call. */
@@ -188,8 +199,12 @@ public final class PeerFiles implements AutoCloseable {
     private byte[] encodeBans() {
         PeerWire.Bans.Builder wire = PeerWire.Bans.newBuilder();
         for (OperatorBan ban : reputation.operatorBans()) {
-            wire.addBans(
-                    PeerWire.Bans.Ban.newBuilder().setPeerId(ban.peer().text()).setUntil(ban.untilMillis()));
+            PeerWire.Bans.Ban.Builder entry = wire.addBansBuilder().setUntil(ban.untilMillis());
+            if (ban.target() instanceof BanTarget.Member member) {
+                entry.setMember(member.name());
+            } else {
+                entry.setPeerId(ban.target().text());
+            }
         }
         return wire.build().toByteArray();
     }

@@ -14,6 +14,7 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.p2p.wire.PeerWire;
 import io.quorate.network.transport.AddressRange;
+import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerFault;
@@ -100,7 +101,7 @@ class PeerFilesTest {
     void onlyTheOperatorsBansContinue() {
         try (Run first = new Run()) {
             first.reputation.penalize(BOB, PeerFault.INVALID_BLOCK, false);
-            first.reputation.ban(CHARLIE, Duration.ofHours(3));
+            first.reputation.ban(new BanTarget.Peer(CHARLIE), Duration.ofHours(3));
         }
         clock.advance(Duration.ofSeconds(20));
 
@@ -112,10 +113,24 @@ class PeerFilesTest {
     }
 
     @Test
+    void aMembersBanIsStoredUntilItIsLifted() {
+        BanTarget acme = new BanTarget.Member("acme");
+        try (Run first = new Run()) {
+            first.reputation.ban(acme, Duration.ofHours(3));
+        }
+        try (Run second = new Run()) {
+            assertThat(second.reputation.unban(acme)).isTrue();
+        }
+        try (Run third = new Run()) {
+            assertThat(third.reputation.operatorBans()).isEmpty();
+        }
+    }
+
+    @Test
     void banStoredWithAWrongClockStillExpires() {
         clock.advance(Duration.ofDays(3_650));
         try (Run first = new Run()) {
-            first.reputation.ban(BOB, Duration.ofMinutes(1));
+            first.reputation.ban(new BanTarget.Peer(BOB), Duration.ofMinutes(1));
         }
         clock.advance(Duration.ofDays(-3_650));
 
@@ -144,7 +159,7 @@ class PeerFilesTest {
     void aDamagedFileIsLoggedOnceAndReplaced() throws IOException {
         try (Run first = new Run()) {
             first.book.learn(record(2), AddressRange.NONE);
-            first.reputation.ban(BOB, Duration.ofMinutes(1));
+            first.reputation.ban(new BanTarget.Peer(BOB), Duration.ofMinutes(1));
         }
         Path file = directory.resolve("peers");
         byte[] whole = Files.readAllBytes(file);
@@ -224,7 +239,7 @@ class PeerFilesTest {
             for (int i = 0; i < Reputation.MAX_PEERS + 100; i++) {
                 byte[] seed =
                         Sha256.hash(ByteBuffer.allocate(4).putInt(i).array()).toBytes();
-                run.reputation.ban(NodeKey.of(seed).peerId(), Duration.ofMinutes(1));
+                run.reputation.ban(new BanTarget.Peer(NodeKey.of(seed).peerId()), Duration.ofMinutes(1));
             }
         }
         assertThat(Files.size(directory.resolve("bans"))).isLessThan(400_000);
@@ -274,7 +289,7 @@ class PeerFilesTest {
             try (TestPeer alice =
                     TestPeer.start(1, config -> TestPeer.config(port).withDirectory(directory))) {
                 alice.awaitConnected(bob);
-                alice.network().ban(bob.id(), Duration.ofMinutes(10));
+                alice.network().ban(new BanTarget.Peer(bob.id()), Duration.ofMinutes(10));
                 alice.await(Event.Disconnected.class, event -> true);
             }
             try (TestPeer alice =
@@ -296,11 +311,13 @@ class PeerFilesTest {
     void theBansFileHasFixedBytes() throws IOException {
         String id = HexFormat.of().formatHex(BOB.text().getBytes(StandardCharsets.US_ASCII));
         new ChecksummedFile(directory.resolve("bans"), "bans", 100)
-                .write(HexFormat.of().parseHex("0a40" + "0a34" + id + "10ffffffffffffffff3f"));
+                .write(HexFormat.of()
+                        .parseHex("0a40" + "0a34" + id + "10ffffffffffffffff3f" + "0a10" + "10ffffffffffffffff3f"
+                                + "1a0461636d65"));
         try (Run run = new Run()) {
             assertThat(run.reputation.operatorBans())
-                    .extracting(Reputation.OperatorBan::peer)
-                    .containsExactly(BOB);
+                    .extracting(Reputation.OperatorBan::target)
+                    .containsExactly(new BanTarget.Peer(BOB), new BanTarget.Member("acme"));
         }
     }
 }

@@ -63,6 +63,7 @@ public final class Methods {
                 new QuorumMethods(node, names, clocks.wall(), config.access().tls()),
                 new EvidenceMethods(node, names),
                 new PeerMethods(node, workers),
+                new BanMethods(node),
                 new StorageMethods(node, workers));
         return Stream.concat(builtIn.methods(reads, calls).stream(), general)
                 .flatMap(RpcFunctions::of)

@@ -3,12 +3,10 @@ package io.quorate.node.rpc.methods;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.NodeAnswers.Added;
-import io.quorate.api.rpc.NodeAnswers.Banned;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
@@ -18,14 +16,11 @@ import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.PeerId;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods {@code net.*}: lists, adds and bans peers. */
+/** The methods that list and add peers. */
 final class PeerMethods {
-    private static final long MAX_BAN_SECONDS = 30 * 24 * 3_600;
-
     private final NodeService node;
     private final Workers workers;
 
@@ -45,16 +40,6 @@ final class PeerMethods {
                 parsed.peer().orElseThrow(() -> Arguments.invalid("address", "has no peer id: append /p2p/PEER_ID"));
         return node.addPeer(parsed)
                 .thenApplyAsync(added -> new RpcAnswer.Result<>(new Added(added, peer)), workers::finish);
-    }
-
-    @RpcFunction(value = "net.ban", scope = Scope.ADMIN)
-    @Doc("Disconnects a peer and refuses its connections for a time; reserved peers are never banned.")
-    Banned ban(
-            @Doc("its peer id") @Values(min = 1, max = 64) String peer,
-            @Doc("duration of the ban") @Values(min = 1, max = MAX_BAN_SECONDS, fallback = "3600") long seconds)
-            throws RpcException {
-        PeerId id = Arguments.valid("peer", () -> PeerIds.parse(peer));
-        return new Banned(node.ban(id, Duration.ofSeconds(seconds)), id);
     }
 
     @RpcFunction(value = "net.peers", scope = Scope.READ)

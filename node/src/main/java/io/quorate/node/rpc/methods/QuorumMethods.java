@@ -33,7 +33,6 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.time.InstantSource;
@@ -99,11 +98,9 @@ final class QuorumMethods {
                 absent.add(member);
                 node.banOf(key)
                         .ifPresent(ban -> banned.add(new BannedValidator(
-                                member, ban.peer(), ban.left().toMillis())));
+                                member, ban.target().text(), ban.left().toMillis())));
             }
-            validator
-                    .floodRate()
-                    .ifPresent(rate -> flooding.add(new FloodingValidator(member, nodesOf(key, peers), rate)));
+            validator.floodRate().ifPresent(rate -> flooding.add(new FloodingValidator(member, rate)));
             validator.clockSkew().ifPresent(skew -> skewed.add(new WrongClock(member, skew.toMillis())));
         }
         Stream<PublicKey> connected =
@@ -172,13 +169,6 @@ final class QuorumMethods {
                 .flatMap(status -> Stream.of(status.validityProblem(clock.instant()), status.reloadProblem()))
                 .flatMap(Optional::stream)
                 .map(problem -> new CertificateProblem(problem.text(), problem.remedy()))
-                .toList();
-    }
-
-    private static List<PeerId> nodesOf(PublicKey validator, List<PeerSummary> peers) {
-        return peers.stream()
-                .filter(peer -> peer.key().equals(Optional.of(validator)))
-                .map(PeerSummary::id)
                 .toList();
     }
 

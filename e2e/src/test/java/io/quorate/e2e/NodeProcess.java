@@ -105,7 +105,7 @@ final class NodeProcess implements AutoCloseable {
         assertThat(process.toHandle().destroy()).isTrue();
     }
 
-    /** Kills the process at once, like a power loss, and waits until it has ended. */
+    /** Kills the process at once, and waits until it has ended. */
     void kill() throws InterruptedException {
         process.destroyForcibly();
         awaitEnd();

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The file operations that the journal and the state tree need. Tests replace the implementation to simulate crashes, torn writes and
- * errors.
+ * The file operations that the journal and the state tree need. {@link MemoryDirectory} simulates crashes, torn writes
+ * and errors.
  *
  * <p>After a crash, each sector that was not forced may have its old or new content, and created, renamed or deleted
  * names may be undone unless {@link #sync} was called.

@@ -1,3 +1,3 @@
-/** File operations behind an interface, so that tests can simulate a disk. */
+/** File operations behind an interface, so that tests and the simulator can simulate a disk. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.storage.files;

@@ -43,7 +43,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
     private final Runnable stopMaintenance;
     private final AtomicReference<@Nullable StorageException> failure = new AtomicReference<>();
     private final AtomicBoolean extending = new AtomicBoolean();
-    private final JournalBatch pending = new JournalBatch();
+    private final JournalBatch pending;
     private boolean appended;
     /** The size after the last replacement. If that is large, the journal must not be rewritten again at once. */
     private long liveBytes;
@@ -55,6 +55,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
             JournalFiles files, JournalLimits limits, Executor maintenance, Runnable stopMaintenance, Segment segment) {
         this.files = files;
         this.limits = limits;
+        this.pending = new JournalBatch(limits);
         this.maintenance = maintenance;
         this.stopMaintenance = stopMaintenance;
         this.segment = segment;
@@ -79,6 +80,18 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
             stop(thread);
             throw e;
         }
+    }
+
+    /**
+     * Opens or creates a journal without a thread or randomness, for a simulation. Its marker is in the same directory.
+     *
+     * @param maintenance runs the work of the background thread
+     * @throws StorageException if the journal is damaged, belongs to another chain, or cannot be read or written
+     */
+    public static FileSigningJournal open(
+            FileDirectory directory, ChainId chain, JournalLimits limits, Executor maintenance) {
+        JournalFiles files = new JournalFiles(directory, new JournalMarker(directory), chain);
+        return open(files, new JournalId(0, 1), limits, maintenance, () -> {});
     }
 
     private static JournalFiles files(BasePath base, ChainId chain, boolean readOnly) {

@@ -28,7 +28,7 @@ final class JournalBatch {
     static final int FULL_BYTES = 4 * 1024 * 1024;
 
     private static final int ENTRY_HEADER_BYTES = 1 + Integer.BYTES;
-    private static final int INITIAL_BYTES = 256 * 1024;
+    private static final int MAX_KEPT_BYTES = 256 * 1024;
     private static final byte SIGNED = 1;
     private static final byte HELD = 2;
     private static final byte STORED = 3;
@@ -37,8 +37,16 @@ final class JournalBatch {
     private static final byte SILENCED = 6;
     private static final byte RESUMED = 7;
 
-    private byte[] bytes = new byte[INITIAL_BYTES];
+    /** The size to which the buffer returns after a large batch. */
+    private final int keptBytes;
+
+    private byte[] bytes;
     private int size;
+
+    JournalBatch(JournalLimits limits) {
+        this.keptBytes = (int) Math.min(MAX_KEPT_BYTES, limits.aheadBytes());
+        this.bytes = new byte[keptBytes];
+    }
 
     void add(Entry entry) {
         entry.accept(new Encoder());
@@ -115,8 +123,8 @@ final class JournalBatch {
 
     void clear() {
         size = 0;
-        if (bytes.length > INITIAL_BYTES) {
-            bytes = new byte[INITIAL_BYTES];
+        if (bytes.length > keptBytes) {
+            bytes = new byte[keptBytes];
         }
     }
 

@@ -45,6 +45,11 @@ final class Segment {
         this.nextBatch = nextBatch;
     }
 
+    /** A small journal gets a small buffer, since a simulation has one for each of its nodes. */
+    private static ByteBuffer newBuffer(SegmentHeader header) {
+        return ByteBuffer.allocateDirect((int) Math.min(BUFFER_BYTES, header.initialLength()));
+    }
+
     static void zero(FileDirectory.Handle file, long from, long to) throws IOException {
         ByteBuffer zeros = ZEROS.duplicate();
         for (long at = from; at < to; at += zeros.limit()) {
@@ -56,7 +61,7 @@ final class Segment {
 
     /** Starts a new segment in a preallocated file. Durable after the next {@link #force}. */
     static Segment begin(FileDirectory.Handle zeros, SegmentHeader header) throws IOException {
-        return begin(zeros, header, ByteBuffer.allocateDirect(BUFFER_BYTES));
+        return begin(zeros, header, newBuffer(header));
     }
 
     private static Segment begin(FileDirectory.Handle zeros, SegmentHeader header, ByteBuffer buffer)
@@ -96,8 +101,7 @@ final class Segment {
     static Segment open(FileDirectory.Handle file, SegmentHeader header, SegmentReader.Batches batches)
             throws IOException, Damage {
         SegmentReader.Extent extent = new SegmentReader(file, header).read(batches);
-        Segment segment = new Segment(
-                file, header, file.size(), extent.end(), extent.nextBatch(), ByteBuffer.allocateDirect(BUFFER_BYTES));
+        Segment segment = new Segment(file, header, file.size(), extent.end(), extent.nextBatch(), newBuffer(header));
         if (extent.tornTo() > extent.end()) {
             zero(file, extent.end(), extent.tornTo());
         }

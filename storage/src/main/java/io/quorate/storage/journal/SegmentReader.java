@@ -5,6 +5,7 @@ import io.quorate.storage.journal.Sector.Label;
 import io.quorate.storage.journal.SegmentHeader.Damage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * Reads a segment, and distinguishes a torn last batch from damage.
@@ -27,7 +28,7 @@ final class SegmentReader {
         this.file = file;
         this.size = (file.size() + Sector.BYTES - 1) / Sector.BYTES * Sector.BYTES;
         this.sectors = new Sector(header);
-        this.window = ByteBuffer.allocateDirect((int) Math.min(WINDOW_BYTES, size));
+        this.window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, header.initialLength()));
     }
 
     /** Receives the payload of each complete batch, in order. */
@@ -43,12 +44,19 @@ final class SegmentReader {
      * @param tornTo end of the torn batch after them, or {@code end} if there is none
      * @param nextBatch number of the next batch
      */
-    record Extent(long lastBatch, long end, long tornTo, long nextBatch) {}
+    record Extent(long lastBatch, long end, long tornTo, long nextBatch) {
+        static final Extent EMPTY = new Extent(SegmentHeader.BYTES, SegmentHeader.BYTES, SegmentHeader.BYTES, 1);
+    }
 
     Extent read(Batches batches) throws IOException, Damage {
-        long last = SegmentHeader.BYTES;
-        long at = SegmentHeader.BYTES;
-        long batch = 1;
+        return readAfter(Extent.EMPTY, batches);
+    }
+
+    /** Reads the batches that follow those of an earlier read. */
+    Extent readAfter(Extent known, Batches batches) throws IOException, Damage {
+        long last = known.lastBatch();
+        long at = known.end();
+        long batch = known.nextBatch();
         while (at < size) {
             ByteBuffer first = sector(at);
             if (Sector.isZero(first)) {
@@ -139,9 +147,7 @@ final class SegmentReader {
             windowAt = at;
             window.clear();
             file.read(window, at);
-            while (window.hasRemaining()) {
-                window.put((byte) 0);
-            }
+            Arrays.fill(window.array(), window.position(), window.capacity(), (byte) 0);
         }
         return window.slice((int) (at - windowAt), Sector.BYTES);
     }

@@ -4,7 +4,8 @@ import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.StoredSamples;
-import io.quorate.storage.files.CrashingDirectory;
+import io.quorate.storage.files.CrashingDevice;
+import io.quorate.storage.files.MemoryDirectory;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,8 +15,9 @@ public final class CrashingJournal {
     static final JournalId OTHER_ID = new JournalId(17, 18);
     static final JournalLimits SMALL = new JournalLimits(64 * 1024, 16 * 1024);
 
-    final CrashingDirectory files = new CrashingDirectory();
-    final CrashingDirectory root = new CrashingDirectory();
+    final CrashingDevice device = new CrashingDevice();
+    final MemoryDirectory files = new MemoryDirectory(device);
+    final MemoryDirectory root = new MemoryDirectory(device);
 
     FileSigningJournal open() {
         return open(StoredSamples.CHAIN);

@@ -121,13 +121,13 @@ class FileSigningJournalTest {
     void aSyncNeedsOneWriteAndOneForce() {
         CrashingJournal disks = new CrashingJournal();
         FileSigningJournal journal = disks.open();
-        disks.files.stopBefore(Integer.MAX_VALUE);
+        disks.device.stopBefore(Integer.MAX_VALUE);
         StoredSamples.entries(new Random(1), 5).forEach(journal::append);
-        assertThat(disks.files.operations()).isZero();
+        assertThat(disks.device.operations()).isZero();
         journal.sync();
-        assertThat(disks.files.operations()).isEqualTo(2);
+        assertThat(disks.device.operations()).isEqualTo(2);
         journal.sync();
-        assertThat(disks.files.operations()).isEqualTo(2);
+        assertThat(disks.device.operations()).isEqualTo(2);
     }
 
     @Test
@@ -137,7 +137,7 @@ class FileSigningJournalTest {
             CrashingJournal disks = new CrashingJournal();
             FileSigningJournal journal = disks.open();
             journal.append(entry);
-            disks.files.failAt(operation);
+            disks.device.failAt(operation);
             assertThatThrownBy(journal::sync)
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("no space left on device")
@@ -156,12 +156,12 @@ class FileSigningJournalTest {
         for (int operation = 1; operation <= 7; operation++) {
             CrashingJournal disks = CrashingJournal.with(old);
             FileSigningJournal journal = disks.open();
-            disks.files.failAt(operation);
+            disks.device.failAt(operation);
             assertThatThrownBy(() -> journal.replace(fresh))
                     .as("operation " + operation)
                     .isInstanceOf(StorageException.class);
             assertThatThrownBy(() -> journal.append(old.get(0))).isInstanceOf(StorageException.class);
-            disks.files.restart();
+            disks.device.restart();
             assertThat(disks.recover()).isIn(old, fresh);
         }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.storage.StoredSamples;
-import io.quorate.storage.files.CrashingDirectory;
+import io.quorate.storage.files.CrashingDevice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -43,11 +43,6 @@ class JournalCrashTest {
         }
     }
 
-    private enum Disk {
-        FILES,
-        ROOT
-    }
-
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void syncedEntriesSurviveAPowerLossBeforeAnyOperation(long seed) {
@@ -61,23 +56,21 @@ class JournalCrashTest {
     }
 
     private static void crashEverywhere(long seed, boolean powerLoss) {
-        for (Disk disk : Disk.values()) {
-            int crashes = 0;
-            for (int operation = 1; crashAt(seed, disk, operation, powerLoss); operation++) {
-                crashes++;
-            }
-            assertThat(crashes).isGreaterThan(disk == Disk.ROOT ? 3 : 100);
+        int crashes = 0;
+        for (int operation = 1; crashAt(seed, operation, powerLoss); operation++) {
+            crashes++;
         }
+        assertThat(crashes).isGreaterThan(100);
     }
 
-    private static boolean crashAt(long seed, Disk disk, int operation, boolean powerLoss) {
-        String why = "seed " + seed + ", stopped before operation " + operation + " on " + disk;
+    private static boolean crashAt(long seed, int operation, boolean powerLoss) {
+        String why = "seed " + seed + ", stopped before operation " + operation;
         Run run = new Run(seed);
-        (disk == Disk.FILES ? run.disks.files : run.disks.root).stopBefore(operation);
+        run.disks.device.stopBefore(operation);
         boolean crashed = false;
         try {
             run.go(60);
-        } catch (CrashingDirectory.Crash e) {
+        } catch (CrashingDevice.Crash e) {
             crashed = true;
         }
         Random chance = new Random(seed * 31 + operation);
@@ -98,12 +91,10 @@ class JournalCrashTest {
     }
 
     private static void restart(Run run, Random chance, boolean powerLoss) {
-        for (CrashingDirectory disk : List.of(run.disks.files, run.disks.root)) {
-            if (powerLoss) {
-                disk.losePower(chance);
-            } else {
-                disk.restart();
-            }
+        run.disks.device.restart();
+        if (powerLoss) {
+            run.disks.files.losePower(chance::nextInt);
+            run.disks.root.losePower(chance::nextInt);
         }
     }
 }

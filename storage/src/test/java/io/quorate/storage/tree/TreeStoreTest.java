@@ -12,7 +12,8 @@ import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.tree.LeafChange;
 import io.quorate.protocol.tree.StateTree;
 import io.quorate.protocol.tree.TreeNode;
-import io.quorate.storage.files.CrashingDirectory;
+import io.quorate.storage.files.CrashingDevice;
+import io.quorate.storage.files.MemoryDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,21 +46,21 @@ class TreeStoreTest {
         }
     }
 
-    private CrashingDirectory disk = new CrashingDirectory();
+    private final CrashingDevice device = new CrashingDevice();
+    private MemoryDirectory disk = new MemoryDirectory(device);
 
     @Test
     void aPowerLossAtAnyWriteLeavesTheLastCheckpointOrTheNextAndWritingGoesOn() {
         writeFrom(0);
         assertThat(disk.list()).hasSizeGreaterThan(1).doesNotContain(TreeFile.name(1));
-        int operations = disk.operations();
+        int operations = device.operations();
         for (int run = 0; run < 3 * operations; run++) {
-            disk = new CrashingDirectory();
-            disk.stopBefore(1 + run % operations);
+            disk = new MemoryDirectory(device);
+            device.stopBefore(1 + run % operations);
             int durable = writeFrom(0);
-            if (run < operations) {
-                disk.restart();
-            } else {
-                disk.losePower(new Random(run));
+            device.restart();
+            if (run >= operations) {
+                disk.losePower(new Random(run)::nextInt);
             }
 
             int found = ROOTS.indexOf(verifiedRoot());
@@ -73,14 +74,15 @@ class TreeStoreTest {
     void aRebuildThatLosesPowerAtAnyWriteCanBeRepeated() {
         boolean crashed = true;
         for (int kill = 1; crashed; kill++) {
-            disk = new CrashingDirectory();
+            disk = new MemoryDirectory(device);
             writeFrom(0);
-            disk.stopBefore(kill);
+            device.stopBefore(kill);
             try {
                 rebuild(LAST);
                 crashed = false;
-            } catch (CrashingDirectory.Crash e) {
-                disk.losePower(new Random(kill));
+            } catch (CrashingDevice.Crash e) {
+                device.restart();
+                disk.losePower(new Random(kill)::nextInt);
                 rebuild(LAST);
             }
             assertThat(verifiedRoot()).as("kill %d", kill).isEqualTo(LAST.root());
@@ -148,7 +150,7 @@ class TreeStoreTest {
 
     @Test
     void aFullDiskIsReportedWithAdvice() {
-        disk.failAt(3);
+        device.failAt(3);
 
         assertThatThrownBy(() -> writeFrom(0))
                 .isInstanceOf(StorageException.class)
@@ -183,7 +185,7 @@ class TreeStoreTest {
             for (; next < DELTAS.size(); next++) {
                 store.write(DELTAS.get(next));
             }
-        } catch (CrashingDirectory.Crash e) {
+        } catch (CrashingDevice.Crash e) {
             // The caller restarts the disk.
         }
         return next;

@@ -96,8 +96,7 @@ public record RpcConfig(
      * @param batch maximum number of calls in one body
      * @param workers number of threads that run calls
      * @param queued maximum number of bodies waiting for a worker; further ones are answered with {@code OVERLOADED}
-     * @param waiting maximum number of calls waiting for a transaction signed by the node to become final, and the same number
-     *     for transactions signed by clients
+     * @param waiting maximum number of calls waiting for a transaction to be accepted or to become final
      * @param finality default timeout of calls that wait for finality
      * @param instanceKeys maximum number of instance keys this node keeps
      */

@@ -162,6 +162,9 @@ public final class FakeNode implements NodeService, BlockStore {
         }
 
         record Silence() implements Fate {}
+
+        /** The mempool answers when the test says so. */
+        record Delayed(CompletableFuture<Optional<Rejection>> answer) implements Fate {}
     }
 
     interface Behaviour {
@@ -455,6 +458,9 @@ public final class FakeNode implements NodeService, BlockStore {
         Fate fate = now.of(transaction);
         if (fate instanceof Fate.Rejected refused) {
             return CompletableFuture.completedFuture(Optional.of(refused.rejection()));
+        }
+        if (fate instanceof Fate.Delayed delayed) {
+            return delayed.answer();
         }
         if (fate instanceof Fate.Sealed result) {
             seal(List.of(transaction), List.of(result.result()), result.events());

@@ -11,7 +11,9 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -242,6 +244,28 @@ class SignedCallsTest {
                                     transaction.id(), 0, "kv", "NOT_OWNER", new byte[0]))));
             held.forEach(
                     call -> assertThat(call.join().at("/error/code").intValue()).isEqualTo(-32000));
+        }
+    }
+
+    @Test
+    void aTransactionKeepsItsSlotUntilTheMempoolAnswersEvenAfterItsCallHasEnded() {
+        RpcConfig.Calls calls = new RpcConfig.Calls(100, 2, 16, 1, Duration.ZERO, 10);
+        try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withCalls(calls))) {
+            CompletableFuture<Optional<Rejection>> mempool = new CompletableFuture<>();
+            rpc.node.behave(transaction -> new FakeNode.Fate.Delayed(mempool));
+            assertThat(rpc.error("kv.put", "['alice/k','v']").get("code").intValue())
+                    .isEqualTo(-32002);
+            String signed =
+                    "['" + HexFormat.of().formatHex(rpc.node.submitted().get(0).bytes()) + "']";
+
+            assertThat(rpc.error("kv.put", "['alice/k','v']").get("code").intValue())
+                    .isEqualTo(-32005);
+            assertThat(rpc.error("tx.submit", signed).get("code").intValue()).isEqualTo(-32005);
+            assertThat(rpc.node.submitted()).hasSize(1);
+
+            mempool.complete(Optional.empty());
+            assertThat(rpc.result("tx.submit", signed).get("status").textValue())
+                    .isEqualTo("PENDING");
         }
     }
 

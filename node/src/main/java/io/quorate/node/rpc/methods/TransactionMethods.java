@@ -114,6 +114,9 @@ final class TransactionMethods {
                 && !MAYBE_EXECUTED.contains(refused.rejection().code())) {
             return CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refused.rejection(), id)));
         }
+        if (completion instanceof Completion.Overloaded) {
+            return CompletableFuture.completedFuture(new RpcAnswer.Failure<>(overloaded()));
+        }
         lookup.remember(id, expiry);
         return completion instanceof Completion.Rejected
                         || node.consensus().head().time().isAfter(expiry)

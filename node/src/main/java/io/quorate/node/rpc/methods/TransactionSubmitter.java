@@ -32,7 +32,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -46,14 +45,15 @@ final class TransactionSubmitter {
     /** Results up to this footprint are cheap enough to serialize for all waiting calls on one thread. */
     private static final long SMALL_RESULT_BYTES = 16 << 10;
 
+    /** The calls that the node signs have a scope of their own, so that others give way to them. No token has its name. */
+    private static final ResourceScope SIGNED_BY_NODE = ResourceScope.client("(signed by the node)");
+
     private final NodeService node;
     private final Workers workers;
 
     private final InstantSource clock;
-    /** Limits the calls that wait for transactions signed by the node. */
-    private final Semaphore ownPermits;
-    /** Limits the calls that wait for other transactions. Separate, so that they cannot block the node's own. */
-    private final Capacity clientSlots;
+    /** The only limit of the calls that wait for the mempool or for finality. */
+    private final Capacity slots;
 
     private final Rate transactionBytes;
     private final SecureRandom random = new SecureRandom();
@@ -61,15 +61,14 @@ final class TransactionSubmitter {
     /**
      * Creates a submitter for a node.
      *
-     * @param waiting maximum number of calls waiting for the node's own transactions, and the same number for clients'
+     * @param waiting maximum number of calls that wait for a transaction
      */
     TransactionSubmitter(NodeService node, Workers workers, Clocks clocks, int waiting) {
         this.node = node;
         this.workers = workers;
 
         this.clock = clocks.wall();
-        this.ownPermits = new Semaphore(waiting);
-        this.clientSlots = node.limits().capacity(Resource.WAITING_CALLS, Limit.ofCallers(waiting));
+        this.slots = node.limits().capacity(Resource.WAITING_CALLS, Limit.ofCallers(waiting));
         this.transactionBytes = node.limits().rate(Resource.TRANSACTION_BYTES);
     }
 
@@ -79,7 +78,7 @@ final class TransactionSubmitter {
         record Final(FinalTransaction transaction) implements Completion {}
         /** The mempool refused the transaction. */
         record Rejected(Rejection rejection) implements Completion {}
-        /** The timeout was reached; the transaction may still become final. */
+        /** The timeout was reached, or the wait gave way to another caller; the transaction may still become final. */
         record TimedOut() implements Completion {}
         /** Too many calls wait already; the transaction was not submitted. */
         record Overloaded() implements Completion {}
@@ -103,19 +102,14 @@ final class TransactionSubmitter {
 
     /** Waits for a transaction signed by the node, and adds it to a batch that the caller submits. */
     CompletableFuture<Completion> send(Transaction transaction, TransactionBatch batch, Duration timeout) {
-        if (!ownPermits.tryAcquire()) {
-            return CompletableFuture.completedFuture(new Completion.Overloaded());
-        }
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         // Waits before the transaction is submitted, so that its finality cannot be missed.
-        CompletableFuture<Completion> answer = await(completion, transaction.id(), timeout, ownPermits::release);
-        var unused = batch.submit(transaction).whenComplete((rejection, fault) -> {
-            if (fault != null) {
-                completion.completeExceptionally(fault);
-            } else {
-                rejection.ifPresent(why -> completion.complete(new Completion.Rejected(why)));
-            }
-        });
+        CompletableFuture<Completion> answer = awaitFinality(completion, transaction.id(), timeout);
+        CompletableFuture<Optional<Completion>> refusal = offer(SIGNED_BY_NODE, transaction, batch, completion);
+        if (refusal.isDone()) {
+            // There is no slot. The caller must learn that nothing was submitted, however short the timeout is.
+            return refusal.thenApply(Optional::orElseThrow);
+        }
         // The caller goes on by reading the state, which must not delay the node's other events.
         return answer.whenCompleteAsync((outcome, fault) -> {}, workers::finish);
     }
@@ -180,7 +174,9 @@ final class TransactionSubmitter {
 
     /** Waits for any transaction on behalf of a client. No further thread is woken for a short answer. */
     CompletableFuture<Completion> await(ResourceScope from, TransactionId id, Duration timeout) {
-        return await(from, id, timeout, new CompletableFuture<>());
+        CompletableFuture<Completion> completion = new CompletableFuture<>();
+        holdSlot(from, completion, new Completion.Overloaded());
+        return await(from, id, timeout, completion);
     }
 
     /**
@@ -191,24 +187,64 @@ final class TransactionSubmitter {
     CompletableFuture<Completion> relay(
             ResourceScope from, Transaction transaction, TransactionBatch batch, Duration timeout) {
         CompletableFuture<Completion> completion = new CompletableFuture<>();
-        CompletableFuture<Completion> waited = timeout.isZero()
-                ? CompletableFuture.completedFuture(new Completion.TimedOut())
-                : await(from, transaction.id(), timeout, completion);
+        if (timeout.isZero()) {
+            completion.complete(new Completion.TimedOut());
+        }
+        CompletableFuture<Completion> waited = await(from, transaction.id(), timeout, completion);
+        return offer(from, transaction, batch, completion)
+                .thenCompose(refusal ->
+                        refusal.map(CompletableFuture::completedFuture).orElse(waited));
+    }
+
+    /**
+     * Adds a transaction to a batch. The node holds it until the mempool answers, even if the call has ended. Until then
+     * its slot is therefore neither released nor evicted.
+     *
+     * @param completion the wait for finality, which a refusal ends
+     * @return the refusal; empty if the mempool took the transaction
+     */
+    private CompletableFuture<Optional<Completion>> offer(
+            ResourceScope from,
+            Transaction transaction,
+            TransactionBatch batch,
+            CompletableFuture<Completion> completion) {
+        Optional<Lease> slot = slots.reserve(from, 1);
+        if (slot.isEmpty()) {
+            completion.complete(new Completion.Overloaded());
+            return CompletableFuture.completedFuture(Optional.of(new Completion.Overloaded()));
+        }
+        Lease lease = slot.get();
         return batch.submit(transaction)
-                .thenCompose(rejection -> rejection
-                        .map(why -> CompletableFuture.<Completion>completedFuture(new Completion.Rejected(why)))
-                        .orElse(waited))
-                .whenComplete((outcome, fault) -> completion.complete(new Completion.TimedOut()));
+                .thenApply(rejection -> rejection.<Completion>map(Completion.Rejected::new))
+                .whenComplete((refusal, fault) -> {
+                    lease.close();
+                    if (fault != null) {
+                        completion.completeExceptionally(fault);
+                    } else if (refusal.isPresent()) {
+                        completion.complete(refusal.get());
+                    } else if (!completion.isDone()) {
+                        holdSlot(from, completion, new Completion.TimedOut());
+                    }
+                });
+    }
+
+    /** Holds a slot until a wait ends. If there is none, or it is evicted, the wait ends with {@code withoutSlot}. */
+    private void holdSlot(ResourceScope from, CompletableFuture<Completion> completion, Completion withoutSlot) {
+        Optional<Lease> slot = slots.reserve(from, 1, () -> completion.complete(withoutSlot));
+        if (slot.isEmpty()) {
+            completion.complete(withoutSlot);
+            return;
+        }
+        Lease lease = slot.get();
+        var unused = completion.whenComplete((outcome, fault) -> lease.close());
     }
 
     private CompletableFuture<Completion> await(
             ResourceScope from, TransactionId id, Duration timeout, CompletableFuture<Completion> completion) {
-        Optional<Lease> slot = clientSlots.reserve(from, 1, () -> completion.complete(new Completion.Overloaded()));
-        if (slot.isEmpty()) {
-            return CompletableFuture.completedFuture(new Completion.Overloaded());
+        if (completion.isDone()) {
+            return completion;
         }
-
-        CompletableFuture<Completion> answer = await(completion, id, timeout, slot.get()::close);
+        CompletableFuture<Completion> answer = awaitFinality(completion, id, timeout);
         if (answer.isDone() || from.isReserved()) {
             return answer;
         }
@@ -226,32 +262,25 @@ final class TransactionSubmitter {
         CompletableFuture<Boolean> turn = new CompletableFuture<>();
         CompletableFuture<Completion> completion = turn.thenApply(granted -> granted
                 ? node.find(id).<Completion>map(Completion.Final::new).orElseGet(Completion.TimedOut::new)
-                : new Completion.Overloaded());
+                : new Completion.TimedOut());
         workers.run(from, () -> turn.complete(true), () -> turn.complete(false));
         return completion;
     }
 
-    /**
-     * Waits for the first outcome.
-     *
-     * @param release releases the slot of the waiting call
-     */
-    private CompletableFuture<Completion> await(
-            CompletableFuture<Completion> completion, TransactionId id, Duration timeout, Runnable release) {
+    /** Waits for the first outcome. */
+    private CompletableFuture<Completion> awaitFinality(
+            CompletableFuture<Completion> completion, TransactionId id, Duration timeout) {
         CompletableFuture<FinalTransaction> whenFinal;
         try {
             whenFinal = node.whenFinal(id);
         } catch (RuntimeException e) {
-            release.run();
+            completion.completeExceptionally(e); // releases the slot
             throw e;
         }
         // A transaction that is final already completes the call here, even if the timeout is 0.
         var unused = whenFinal.thenAccept(done -> completion.complete(new Completion.Final(done)));
         return completion
                 .completeOnTimeout(new Completion.TimedOut(), timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .whenComplete((outcome, fault) -> {
-                    whenFinal.cancel(false);
-                    release.run();
-                });
+                .whenComplete((outcome, fault) -> whenFinal.cancel(false));
     }
 }

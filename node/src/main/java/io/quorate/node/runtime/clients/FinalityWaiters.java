@@ -18,23 +18,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * Completes the futures of callers that wait for transactions to become final. Their number is limited; above the limit
- * a call fails at once with a clear message. Thread-safe.
+ * Completes the futures of callers that wait for transactions to become final. The callers limit their number, by
+ * leases of {@code Resource.WAITING_CALLS}. Thread-safe.
  */
 public final class FinalityWaiters implements Observer {
-    private static final int MAX_WAITERS = 100_000;
 
     private final BlockStore store;
     private final Executor afterWrite;
     private final Executor executor;
     private final ConcurrentHashMap<TransactionId, Map<Long, CompletableFuture<FinalTransaction>>> waiting =
             new ConcurrentHashMap<>();
-    private final AtomicInteger count = new AtomicInteger();
     /** The height up to which blocks are durable. A higher block may be readable already, but is not reported yet. */
     private volatile Height durable;
 
@@ -59,12 +56,6 @@ public final class FinalityWaiters implements Observer {
     }
 
     public CompletableFuture<FinalTransaction> when(TransactionId id) {
-        if (count.incrementAndGet() > MAX_WAITERS) {
-            count.decrementAndGet();
-            return find(id).map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> CompletableFuture.failedFuture(
-                            new IllegalStateException("too many calls are waiting for finality: retry later")));
-        }
         CompletableFuture<FinalTransaction> future = new CompletableFuture<>();
         long waiterId = nextWaiterId.incrementAndGet();
         waiting.compute(id, (key, all) -> {
@@ -88,7 +79,6 @@ public final class FinalityWaiters implements Observer {
     }
 
     private void remove(TransactionId id, long waiterId) {
-        count.decrementAndGet();
         waiting.computeIfPresent(id, (key, all) -> {
             all.remove(waiterId);
             return all.isEmpty() ? null : all;

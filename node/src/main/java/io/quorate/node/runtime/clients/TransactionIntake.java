@@ -25,11 +25,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Accepts clients' transactions: verifies them, passes them to the replica and returns the results. While the backlog
  * is full it refuses them without verification, which would take processing time from consensus. It also
- * checks the expiry and the sender's right before the signature, and the operations after it.
+ * checks the expiry and the sender's right before the signature, and the operations after it. A client holds a
+ * lease of {@code Resource.WAITING_CALLS} for each transaction that waits here, which limits their number.
  */
 public final class TransactionIntake implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionIntake.class);
-    private static final int MAX_WAITING = 32_768;
     private static final Rejection OVERLOADED =
             new Rejection(RejectionCode.OVERLOADED, "the node is overloaded: retry shortly");
 
@@ -130,9 +130,6 @@ public final class TransactionIntake implements Observer {
     }
 
     private CompletableFuture<Optional<Rejection>> admit(Transaction transaction, Group fresh) {
-        if (waiting.size() >= MAX_WAITING) {
-            return CompletableFuture.completedFuture(Optional.of(OVERLOADED));
-        }
         CompletableFuture<Optional<Rejection>> result = new CompletableFuture<>();
         Waiting other = waiting.putIfAbsent(transaction.id(), new Waiting(result, fresh));
         if (other != null) {

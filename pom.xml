@@ -133,6 +133,13 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>protocol</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>chain</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -33,6 +33,19 @@
           </signaturesFiles>
         </configuration>
       </plugin>
+      <plugin>
+        <!-- The simulator's explorer uses the tests' journal. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -8,10 +8,6 @@
   </parent>
   <artifactId>storage</artifactId>
   <description>RocksDB and the signing journal behind the ports of protocol</description>
-  <properties>
-    <!-- No library: nobody builds on this module. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

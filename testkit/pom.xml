@@ -12,6 +12,13 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>simulator</artifactId>
+      <exclusions>
+        <!-- Of storage, the simulator uses only the signing journal, which needs no native code. -->
+        <exclusion>
+          <groupId>org.rocksdb</groupId>
+          <artifactId>rocksdbjni</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

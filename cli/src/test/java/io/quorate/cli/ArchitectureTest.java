@@ -204,8 +204,16 @@ class ArchitectureTest {
     }
 
     @Test
-    void theSimulatorDependsOnlyOnThePureModules() {
-        assertDependsOnlyOn(SIMULATOR, SIMULATOR, MODULES, CHAIN, PROTOCOL, CRYPTO);
+    void theSimulatorDependsOnlyOnThePureModulesAndTheSigningJournal() {
+        assertDependsOnlyOn(
+                SIMULATOR,
+                SIMULATOR,
+                MODULES,
+                CHAIN,
+                PROTOCOL,
+                CRYPTO,
+                "io.quorate.storage.journal..",
+                "io.quorate.storage.files..");
     }
 
     @Test
@@ -217,6 +225,7 @@ class ArchitectureTest {
                 .dependOnClassesThat(
                         resideInAnyPackage("java.nio.file..", "java.nio.channels..", "java.net..", "org.slf4j..")
                                 .or(named(
+                                        "io.quorate.storage.files.DiskDirectory",
                                         "java.lang.Thread",
                                         "java.time.Clock",
                                         "java.util.Timer",

@@ -35,7 +35,6 @@ import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
-import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
@@ -59,6 +58,9 @@ import io.quorate.simulator.byzantine.AdversaryContext;
 import io.quorate.simulator.byzantine.ByzantineBehavior;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.time.SeededRandom;
+import io.quorate.storage.files.MemoryDirectory;
+import io.quorate.storage.journal.FileSigningJournal;
+import io.quorate.storage.journal.JournalLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -80,7 +82,6 @@ import java.util.stream.Stream;
  * and {@code occupy-verifiers}.
  */
 final class ByzantineNode implements Network, AutoCloseable {
-    private static final int JOURNAL_IS_FULL_AT = 1_000;
     private static final long TICK_MILLIS = 100;
     private static final PeerId NOBODY = new PeerId("nobody");
 
@@ -269,7 +270,11 @@ final class ByzantineNode implements Network, AutoCloseable {
                         this,
                         timers,
                         store,
-                        new MemorySigningJournal(disk, JOURNAL_IS_FULL_AT),
+                        FileSigningJournal.open(
+                                new MemoryDirectory(Runnable::run),
+                                genesis.chain(),
+                                JournalLimits.DEFAULT,
+                                Runnable::run),
                         Ledger.chain(genesis, votes, transactions),
                         VotingKeys.of(signer),
                         Optional.empty(),

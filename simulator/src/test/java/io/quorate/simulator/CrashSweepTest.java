@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class CrashSweepTest {
     private static final int STRIDE = Integer.getInteger("sweep.stride", 97);
-    private static final long VIEWS = 30;
+    private static final long VIEWS = 40;
     private static final int NODE = 1;
     private static final long ALL_UP_MILLIS = 21;
 

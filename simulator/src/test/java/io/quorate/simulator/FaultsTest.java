@@ -197,7 +197,8 @@ class FaultsTest {
     @Test
     void aNodeWithAFullDiskStopsAndReturns() {
         RunResult runResult = run(4, 60, new Fault.DiskFull(300, 2, 100));
-        assertThat(stops).containsExactly("2 stops: the disk is full; make room and start again");
+        assertThat(stops).hasSize(1);
+        assertThat(stops.get(0)).startsWith("2 stops: ").containsAnyOf("the disk is full", "No space left on device");
         assertThat(runResult.lost()).isEmpty();
     }
 
@@ -224,10 +225,9 @@ class FaultsTest {
     @Test
     void aNodeWithADamagedJournalDoesNotStartAgain() {
         RunResult runResult = run(4, 60, new Fault.BitRot(300, 2));
-        assertThat(stops)
-                .containsExactly(
-                        "2 is stopped, and its journal is corrupted",
-                        "2 will not start: a record of the journal is damaged: its checksum is wrong");
+        assertThat(stops).hasSize(2).startsWith("2 is stopped, and its journal is corrupted");
+        assertThat(stops.get(1)).startsWith("2 will not start: the signing journal");
+        assertThat(stops.get(1)).contains("fails its checksum");
         assertThat(runResult.lost()).containsExactly(2);
     }
 

@@ -28,8 +28,6 @@ import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.ingress.Verifier;
-import io.quorate.protocol.memory.MemoryDisk;
-import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
@@ -48,6 +46,9 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
+import io.quorate.storage.files.MemoryDirectory;
+import io.quorate.storage.journal.FileSigningJournal;
+import io.quorate.storage.journal.JournalLimits;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.Snapshots;
 import java.nio.file.Path;
@@ -61,6 +62,9 @@ import java.util.function.BooleanSupplier;
 
 /** The chain and the state that a stopped node left on its disk. Nothing is changed, and there are no peers. Thread-safe. */
 public final class StoppedNode implements NodeService, AutoCloseable {
+    /** The replica needs a journal, which stays empty and in memory. */
+    private static final JournalLimits SCRATCH_JOURNAL = new JournalLimits(8_192, 8_192);
+
     private static final String STOPPED = "this node " + NodeSigning.STOPPED.text();
 
     private final LimitTree limits = new LimitTree(Clocks.system());
@@ -104,7 +108,8 @@ public final class StoppedNode implements NodeService, AutoCloseable {
                 Network.NONE,
                 (timer, delay) -> {},
                 store,
-                new MemorySigningJournal(new MemoryDisk(), 1),
+                FileSigningJournal.open(
+                        new MemoryDirectory(Runnable::run), genesis.chain(), SCRATCH_JOURNAL, Runnable::run),
                 chain,
                 VotingKeys.of(),
                 Optional.empty(),

@@ -55,10 +55,4 @@ class MemoryDiskTest {
         journal.sync();
         assertThat(journal.entries()).hasSize(1);
     }
-
-    @Test
-    void aDamagedRecordIsNeverReturned() {
-        disk.corrupt();
-        assertThatThrownBy(() -> journal.recover(entry -> {})).isInstanceOf(StorageException.class);
-    }
 }

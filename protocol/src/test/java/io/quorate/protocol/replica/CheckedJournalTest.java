@@ -66,7 +66,7 @@ class CheckedJournalTest {
                     .isThrownBy(() -> journal.replace(live))
                     .withMessageContaining("FLOOR_RISES");
         }
-        assertThat(disk.floor()).isEqualTo(round(5));
+        assertThat(disk.durable().floor()).isEqualTo(round(5));
 
         journal.replace(List.of(new Entry.Floor(round(7))));
         assertThatIllegalStateException().isThrownBy(() -> journal.replace(List.of(new Entry.Floor(round(6)))));

@@ -30,8 +30,8 @@ class EarlyAnswerTest {
         decide(block);
 
         assertThat(solo.takeTrace()).endsWith("< final a");
-        assertThat(solo.journal.votes()).contains(finalize);
-        assertThat(solo.journal.certificates()).doesNotContain(finalize);
+        assertThat(solo.journal.durable().votes()).contains(finalize);
+        assertThat(solo.journal.durable().certificates()).doesNotContain(finalize);
     }
 
     @Test
@@ -39,7 +39,7 @@ class EarlyAnswerTest {
         decide(block);
         solo.propose(chain.block(block, 2, 1_001), 2, 1);
 
-        assertThat(solo.journal.certificates()).contains(finalize);
+        assertThat(solo.journal.durable().certificates()).contains(finalize);
     }
 
     @Test
@@ -47,7 +47,7 @@ class EarlyAnswerTest {
         decide(block);
         solo.fire(Timer.Tick.class).fire(Timer.Tick.class);
 
-        assertThat(solo.journal.certificates()).contains(finalize);
+        assertThat(solo.journal.durable().certificates()).contains(finalize);
     }
 
     @Test

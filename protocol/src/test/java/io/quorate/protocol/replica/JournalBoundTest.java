@@ -55,7 +55,7 @@ class JournalBoundTest {
 
         solo.certify(notarizes(1, 0, block), others);
 
-        assertThat(solo.journal.votes()).doesNotContain(nullifies(1));
+        assertThat(solo.journal.durable().votes()).doesNotContain(nullifies(1));
         assertThat(solo.cast()).doesNotContain(Solo.finalizes(1, 0, block));
         assertThat(solo.refusals).isZero();
     }

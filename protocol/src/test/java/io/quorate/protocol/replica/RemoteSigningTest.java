@@ -103,7 +103,7 @@ class RemoteSigningTest implements VotingKeys {
         assertThat(solo.cast()).isEmpty();
         answerAll();
         assertThat(solo.cast()).containsExactly(notarize);
-        assertThat(solo.journal.votes()).containsExactly(notarize);
+        assertThat(solo.journal.durable().votes()).containsExactly(notarize);
     }
 
     @Test
@@ -118,7 +118,7 @@ class RemoteSigningTest implements VotingKeys {
         solo.propose(block, 1, 0).certify(Solo.finalizes(1, 0, block), others);
         answerAll();
         assertThat(solo.cast()).containsExactly(notarize);
-        assertThat(solo.journal.votes()).isEmpty();
+        assertThat(solo.journal.durable().votes()).isEmpty();
     }
 
     @Test

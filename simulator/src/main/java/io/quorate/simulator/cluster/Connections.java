@@ -147,7 +147,7 @@ final class Connections implements Network {
             return;
         }
         boolean durable = remote
-                || node.journal().isDurable(vote.subject())
+                || node.journal().durable().isDurable(vote.subject())
                 || (old && votePrerequisites.isDecided(vote.subject().round()));
         world.checker().sent(validator, vote.subject(), durable);
         node.justifications().check(vote.subject());

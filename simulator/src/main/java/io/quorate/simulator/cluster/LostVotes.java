@@ -57,7 +57,7 @@ final class LostVotes {
     void starting() {
         missing.clear();
         for (Subject subject : checker().sentBy(node.validator())) {
-            if (!node.journal().isDurable(subject)) {
+            if (!node.journal().durable().isDurable(subject)) {
                 missing.put(subject, new TreeSet<>());
             }
         }
@@ -91,7 +91,7 @@ final class LostVotes {
     void diskReplaced() {
         beforeReplacement.addAll(checker().sentBy(node.validator()));
         // A vote may have been written, and so copied to the new disk, without being sent before the kill.
-        beforeReplacement.addAll(node.journal().votes());
+        beforeReplacement.addAll(node.journal().durable().votes());
     }
 
     /**

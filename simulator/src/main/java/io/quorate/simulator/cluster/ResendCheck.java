@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Message;
@@ -24,7 +23,7 @@ final class ResendCheck {
     private static final long SECOND_MICROS = 1_000_000;
     private static final long BYTES_PER_SECOND = 16 * 1024;
 
-    private final MemorySigningJournal journal;
+    private final SimulatedJournal journal;
     /** The votes that the node sent in this step. */
     private final Set<Subject> votes = new LinkedHashSet<>();
 
@@ -35,7 +34,7 @@ final class ResendCheck {
     /** Maximum time between repetitions. One has up to three long certificates; the time of a fourth is the margin. */
     private long pauseMicros = SECOND_MICROS;
 
-    ResendCheck(MemorySigningJournal journal) {
+    ResendCheck(SimulatedJournal journal) {
         this.journal = journal;
     }
 
@@ -68,7 +67,7 @@ final class ResendCheck {
      */
     Optional<String> missing(Round decided) {
         // consensus.md, Persist before send: sends stored signatures again
-        return journal.votes().stream()
+        return journal.durable().votes().stream()
                 .filter(subject -> subject.round().epoch().equals(decided.epoch())
                         && subject.round().isAfter(decided)
                         && !votes.contains(subject))

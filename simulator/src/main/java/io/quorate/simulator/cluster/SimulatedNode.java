@@ -8,7 +8,6 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.memory.Killed;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
-import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -67,7 +66,7 @@ final class SimulatedNode {
     private final MemoryBlockStore store = new MemoryBlockStore(disk);
     private final DamageableStore history = new DamageableStore(store);
     private final DeferredState deferredState;
-    private final MemorySigningJournal journal;
+    private final SimulatedJournal journal;
     private final VotePrerequisites prerequisites;
     private final JustificationCheck justifications;
     private final Clock clock;
@@ -117,13 +116,13 @@ final class SimulatedNode {
         this.random = SeededRandom.of(seed, "machine " + number);
         this.deferredState = new DeferredState(disk, store, SeededRandom.of(seed, "checkpoints " + number));
 
-        this.journal = new MemorySigningJournal(disk, 100 + 4 * world.scenario().nodes());
+        this.journal = new SimulatedJournal(world, "node " + number, disk);
         this.clock = new Clock(world.genesis().time().millis());
         this.resendCheck = new ResendCheck(journal);
         this.expectedEvidence = new ExpectedEvidence(world, this);
         this.lostVotes = new LostVotes(world, this);
         this.signerLink = new SignerLink(world, this, this::votingKeys);
-        this.prerequisites = new VotePrerequisites(journal, store);
+        this.prerequisites = new VotePrerequisites(journal::durable, store);
         this.justifications = new JustificationCheck(
                 validator,
                 world.keys().signatures(),
@@ -312,7 +311,7 @@ final class SimulatedNode {
         return deferredState;
     }
 
-    MemorySigningJournal journal() {
+    SimulatedJournal journal() {
         return journal;
     }
 
@@ -330,7 +329,7 @@ final class SimulatedNode {
     }
 
     private Optional<BlockHeader> header(BlockId block) {
-        return journal.block(block).or(() -> store.block(block)).map(Block::header);
+        return journal.durable().block(block).or(() -> store.block(block)).map(Block::header);
     }
 
     /** The penalties on its chain. */
@@ -390,7 +389,7 @@ final class SimulatedNode {
                 network,
                 (timer, delay) -> after(clock.realMicros(delay), () -> fire(timer)),
                 history,
-                journal,
+                journal.open(),
                 application(),
                 signerLink,
                 Optional.of(world.keys().of(validator).operator()),
@@ -555,7 +554,7 @@ final class SimulatedNode {
     /** Stops the node and damages a record of its journal: the next start must fail. */
     void corruptJournal() {
         kill(false, Duration.ofMillis(500), "is stopped, and its journal is corrupted");
-        disk.corrupt();
+        journal.corrupt();
     }
 
     /** Stops the node and damages its checkpoint. */
@@ -627,8 +626,8 @@ final class SimulatedNode {
     private void stop(String why) {
         close();
         replicaObserver.forgetStep();
-        journal.crash(random.below(journal.unsynced() + 1));
         if (powerLoss) {
+            journal.losePower();
             prerequisites.fallbackHeight().ifPresent(height -> world.checker().losesPower(validator, height));
             store.losePower(random.below(store.unsynced() + 1));
             deferredState.disk().losePower();
@@ -667,7 +666,7 @@ final class SimulatedNode {
             if (DamageableStore.isDamage(e)) {
                 throw new Violation(Invariant.RUNNING, "node " + number + " stopped because " + e.getMessage());
             }
-            if (!isRunning() && isHonest() && disk.isDamaged()) {
+            if (!isRunning() && isHonest() && journal.isCorrupt()) {
                 lost = true;
                 forgetLostProofs();
                 world.report(

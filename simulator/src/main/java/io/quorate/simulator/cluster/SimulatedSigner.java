@@ -4,7 +4,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.memory.Killed;
 import io.quorate.protocol.memory.MemoryDisk;
-import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.safety.KeyHistory;
 import io.quorate.protocol.safety.SigningService;
 import io.quorate.protocol.types.PeerId;
@@ -17,7 +16,6 @@ import io.quorate.simulator.check.Contradictions;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.Fault;
-import io.quorate.simulator.time.SeededRandom;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +30,12 @@ import java.util.TreeSet;
  * hands out is durable, and contradicts no other.
  */
 final class SimulatedSigner {
-    private static final int JOURNAL_FULL_AT = SignerReply.MAX_VOTES + 40;
 
     private final World world;
     private final int validator;
-    private final SeededRandom random;
     private final MemoryDisk disk = new MemoryDisk();
     private final List<Signer> keys;
-    private final Map<PublicKey, MemorySigningJournal> journals = new TreeMap<>();
+    private final Map<PublicKey, SimulatedJournal> journals = new TreeMap<>();
     private final Map<Slot, Set<Subject>> handedOut = new LinkedHashMap<>();
     private Optional<SigningService> service = Optional.empty();
     private Optional<SigningService.Client> served = Optional.empty();
@@ -52,15 +48,15 @@ final class SimulatedSigner {
     SimulatedSigner(World world, int validator) {
         this.world = world;
         this.validator = validator;
-        this.random = SeededRandom.of(world.scenario().seed(), "signer " + validator);
         this.keys = List.of(
                 world.keys().of(validator).first(), world.keys().of(validator).later());
-        keys.forEach(key -> journals.put(key.publicKey(), new MemorySigningJournal(disk, JOURNAL_FULL_AT)));
-        journals.values().forEach(journal -> KeyHistory.begin(journal, Round.GENESIS));
+        keys.forEach(key ->
+                journals.put(key.publicKey(), new SimulatedJournal(world, "the signer of node " + validator, disk)));
+        journals.values().forEach(journal -> KeyHistory.begin(journal.open(), Round.GENESIS));
         start();
     }
 
-    private MemorySigningJournal journal(PublicKey key) {
+    private SimulatedJournal journal(PublicKey key) {
         return Objects.requireNonNull(journals.get(key));
     }
 
@@ -72,7 +68,8 @@ final class SimulatedSigner {
                     keys.stream()
                             .map(key -> new SigningService.GuardedKey(
                                     key,
-                                    KeyHistory.recover(journal(key.publicKey())).orElseThrow()))
+                                    KeyHistory.recover(journal(key.publicKey()).open())
+                                            .orElseThrow()))
                             .toList()));
         }
     }
@@ -80,7 +77,7 @@ final class SimulatedSigner {
     private void losePower() {
         service = Optional.empty();
         served = Optional.empty();
-        journals.values().forEach(journal -> journal.crash(random.below(journal.unsynced() + 1)));
+        journals.values().forEach(SimulatedJournal::losePower);
     }
 
     /** Loses power, and is back at once. */
@@ -150,7 +147,7 @@ final class SimulatedSigner {
         Set<Subject> ofRound = handedOut.computeIfAbsent(new Slot(key, subject.round()), slot -> new TreeSet<>());
         Contradictions.check("the signer of node " + validator, ofRound, subject);
         ofRound.add(subject);
-        if (!journal(key).isDurable(subject)) {
+        if (!journal(key).durable().isDurable(subject)) {
             throw new Violation(
                     Invariant.PERSIST_BEFORE_SEND,
                     "the signer of node " + validator + " handed out " + subject

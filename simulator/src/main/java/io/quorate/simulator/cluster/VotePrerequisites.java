@@ -1,7 +1,7 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.protocol.memory.JournalIndex;
 import io.quorate.protocol.memory.MemoryBlockStore;
-import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * Checks that a node's disk has the certificates and blocks that justify a vote. Reads the stores directly,
  * independently of the replica. See consensus.md, Persist before send.
  */
-public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore store) {
+public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore store) {
     /** Describes what is missing on the disk for a vote of the node, if something is. */
     public Optional<String> lacking(Subject vote) {
         if (isDecided(vote.round())) {
@@ -34,7 +35,7 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
         return switch (vote.kind()) {
             case FINALIZE -> {
                 Subject notarization = vote.as(VoteKind.NOTARIZE);
-                yield journal.certificates().contains(notarization)
+                yield journal.get().certificates().contains(notarization)
                         ? Optional.empty()
                         : Optional.of("the notarization that it finalizes");
             }
@@ -48,12 +49,12 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
         if (store.isDurable(block.id())) {
             return Optional.empty();
         }
-        if (journal.block(block.id()).isEmpty()) {
+        if (journal.get().block(block.id()).isEmpty()) {
             return Optional.of("the block");
         }
         return finalization.filter(certificate -> !isDecided(certificate.round())).stream()
                 .flatMap(certificate -> certificate.votes().stream())
-                .filter(vote -> own.test(vote) && !journal.isDurable(vote.subject()))
+                .filter(vote -> own.test(vote) && !journal.get().isDurable(vote.subject()))
                 .findFirst()
                 .map(vote -> "its own vote of the finalization");
     }
@@ -78,8 +79,8 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
 
     /** Whether the disk has a finalization of this round or a later one. Certificates of such rounds may be dropped. */
     boolean isDecided(Round round) {
-        return !round.isAfter(journal.floor())
-                || journal.certificates().descendingSet().stream()
+        return !round.isAfter(journal.get().floor())
+                || journal.get().certificates().descendingSet().stream()
                         .takeWhile(subject -> !round.isAfter(subject.round()))
                         .anyMatch(subject -> subject.kind() == VoteKind.FINALIZE)
                 || stored().filter(subject -> !round.isAfter(subject.round())).isPresent();
@@ -105,13 +106,13 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
                 || store.durable()
                         .filter(commit -> commit.block().header().epoch().equals(epoch))
                         .isPresent()
-                || journal.certificates().stream()
+                || journal.get().certificates().stream()
                         .anyMatch(subject -> subject.kind() == VoteKind.FINALIZE
                                 && subject.round().epoch().next().equals(epoch));
     }
 
     private Optional<String> parent(Subject vote) {
-        Optional<Block> block = journal.block(vote.block());
+        Optional<Block> block = journal.get().block(vote.block());
         if (block.isEmpty()) {
             return store.isDurable(vote.block()) ? Optional.empty() : Optional.of("the block");
         }
@@ -157,11 +158,11 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
 
     /** The certificates from a round on that a restart restores: from the journal, and up to its floor from the store. */
     private Stream<Subject> since(Round first) {
-        Round floor = journal.floor();
+        Round floor = journal.get().floor();
         Stream<Subject> archived = first.isAfter(floor)
                 ? Stream.empty()
                 : store.durableCertificates().filter(subject -> !subject.round().isAfter(floor));
-        return Stream.concat(journal.certificates().stream(), archived)
+        return Stream.concat(journal.get().certificates().stream(), archived)
                 .filter(subject -> !first.isAfter(subject.round()));
     }
 }

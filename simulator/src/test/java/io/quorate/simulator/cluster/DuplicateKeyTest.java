@@ -165,7 +165,7 @@ class DuplicateKeyTest {
         cluster.node(journalLost).replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
         cluster.start(journalLost).runFor(Duration.ofSeconds(10));
         assertThat(signing(cluster, journalLost)).isEqualTo(SigningState.AWAITING_QUORUM);
-        assertThat(cluster.node(journalLost).journal().votes()).contains(nullify);
+        assertThat(cluster.node(journalLost).journal().durable().votes()).contains(nullify);
 
         cluster.start(2).runUntil(Duration.ofMinutes(1), () -> cluster.lowestHeight() > height + 3);
         cluster.start(3);

@@ -73,15 +73,16 @@ final class DiskLoss {
                         + (held.kind() == VoteKind.NOTARIZE && held.signers().contains(byzantine) ? " by it" : ""))
                 .sorted()
                 .toList();
-        return " " + new TreeSet<>(replica.journal.votes()) + new TreeSet<>(replica.journal.blocks()) + certificates;
+        return " " + new TreeSet<>(replica.journal.durable().votes())
+                + new TreeSet<>(replica.journal.durable().blocks()) + certificates;
     }
 
     /** Puts the copy in place, before the restart. */
     void lose() {
         stage = Stage.ASKING;
         replica.replaceDisk(journal, blocks);
-        votesAtStart = replica.journal.votes().size();
-        text = " " + votesAtStart + replica.journal.certificates();
+        votesAtStart = replica.journal.durable().votes().size();
+        text = " " + votesAtStart + replica.journal.durable().certificates();
     }
 
     void asked(HistoryQuery query) {

@@ -54,7 +54,7 @@ final class ExplorerReplica implements Network, Observer {
     final int validator;
     final MemoryBlockStore store = new MemoryBlockStore(disk);
     final MemorySigningJournal journal = new MemorySigningJournal(disk, 10_000);
-    private final VotePrerequisites votePrerequisites = new VotePrerequisites(journal, store);
+    private final VotePrerequisites votePrerequisites = new VotePrerequisites(journal::durable, store);
     /** Whether the next start asks the others for its votes. Otherwise it trusts its journal, and signs at once. */
     boolean asks;
 
@@ -220,7 +220,9 @@ final class ExplorerReplica implements Network, Observer {
 
     /** The number of votes in the journal that were sent before the disk was replaced. */
     long votesOlderThanDisk() {
-        return journal.votes().stream().filter(olderThanDisk::contains).count();
+        return journal.durable().votes().stream()
+                .filter(olderThanDisk::contains)
+                .count();
     }
 
     /** Kills the replica before one of its next disk calls, counted from 0. */
@@ -252,10 +254,13 @@ final class ExplorerReplica implements Network, Observer {
                     boolean old = olderThanDisk.contains(one.subject());
                     // An old vote of a final round is only relayed, like that of any other validator.
                     boolean relayed = old
-                            && journal.certificates().stream()
+                            && journal.durable().certificates().stream()
                                     .anyMatch(held -> held.kind() == VoteKind.FINALIZE
                                             && !one.subject().round().isAfter(held.round()));
-                    checker.sent(validator, one.subject(), relayed || journal.isDurable(one.subject()));
+                    checker.sent(
+                            validator,
+                            one.subject(),
+                            relayed || journal.durable().isDurable(one.subject()));
                     if (!old) {
                         checker.checkPrerequisites(validator, one.subject(), votePrerequisites.lacking(one.subject()));
                     }

@@ -306,7 +306,7 @@ final class ReplicaPlay {
 
     private long held() {
         long held = 0;
-        for (Subject subject : explorerReplica.journal.certificates()) {
+        for (Subject subject : explorerReplica.journal.durable().certificates()) {
             if (explorerBounds.admits(subject.round())) {
                 held |= Statements.bit(statements.number(subject));
             }
@@ -319,7 +319,7 @@ final class ReplicaPlay {
         Round round = statements.subject(proposal).round();
         return explorerReplica.round().isAfter(round)
                 || !round.isAfter(explorerReplica.replica().snapshot().finalizedRound())
-                || explorerReplica.journal.votes().stream()
+                || explorerReplica.journal.durable().votes().stream()
                         .anyMatch(subject -> subject.round().equals(round)
                                 && (subject.kind() == VoteKind.NOTARIZE || subject.kind() == VoteKind.NULLIFY));
     }

@@ -64,7 +64,7 @@ final class StateFingerprint {
         return place(clocks) + explorerReplica.store.height()
                 + explorerReplica.replica().snapshot().finalizedRound() + "\n" + shown
                 + "\nsigned " + signed(1) + "\nheld " + held() + before(shown) + "\nblocks "
-                + new TreeSet<>(explorerReplica.journal.blocks()) + blocks()
+                + new TreeSet<>(explorerReplica.journal.durable().blocks()) + blocks()
                 + explorerReplica.replica().snapshot().headId() + "\nsaw " + seen + wanted
                 + (mattersWhoWasHeard() ? heard : "")
                 + ofEpoch + accused();
@@ -107,7 +107,7 @@ final class StateFingerprint {
     /** The replica's votes within the bounds in this epoch, from a view on. */
     private Set<Subject> signed(long from) {
         Set<Subject> signed = new TreeSet<>();
-        for (Subject subject : explorerReplica.journal.votes()) {
+        for (Subject subject : explorerReplica.journal.durable().votes()) {
             if (isOfEpoch(subject) && subject.view().number() >= from && explorerBounds.admits(subject.round())) {
                 signed.add(subject);
             }
@@ -150,7 +150,7 @@ final class StateFingerprint {
     }
 
     private List<Subject> held() {
-        return explorerReplica.journal.certificates().stream()
+        return explorerReplica.journal.durable().certificates().stream()
                 .filter(this::isOfEpoch)
                 .toList();
     }
@@ -161,7 +161,7 @@ final class StateFingerprint {
      */
     private List<Subject> before(ReplicaState.Shown shown) {
         return explorerBounds.crashes() && !shown.died()
-                ? explorerReplica.journal.certificates().stream()
+                ? explorerReplica.journal.durable().certificates().stream()
                         .filter(subject -> subject.round().epoch().isBefore(round.epoch()))
                         .toList()
                 : List.of();

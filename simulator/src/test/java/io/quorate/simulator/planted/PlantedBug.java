@@ -27,6 +27,15 @@ public enum PlantedBug {
     NO_SYNC(
             "votes are sent without a sync of the journal",
             leaveOut("protocol.replica.ConsensusEffects", "sync", "protocol.port.SigningJournal", "sync")),
+    JOURNAL_BATCH_NOT_FORCED(
+            "the journal writes a batch without forcing it to the disk",
+            leaveOut("storage.journal.FileSigningJournal", "writeBatch", "storage.journal.Segment", "force")),
+    JOURNAL_REPLACEMENT_NOT_FORCED(
+            "a compacted journal replaces the old one before it is forced to the disk",
+            leaveOut("storage.journal.FileSigningJournal", "replace", "storage.journal.Segment", "force")),
+    JOURNAL_RENAME_NOT_SYNCED(
+            "the directory is not synced after a compacted journal is renamed",
+            leaveOut("storage.journal.JournalFiles", "adopt", "storage.files.FileDirectory", "sync")),
     SENT_BEFORE_SYNC(
             "votes are sent before the sync of the journal",
             advise("protocol.replica.Outbox", "broadcast", PlantedAdvice.AtOnce.class)),

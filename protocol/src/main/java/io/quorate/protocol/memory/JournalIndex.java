@@ -1,0 +1,75 @@
+package io.quorate.protocol.memory;
+
+import io.quorate.protocol.port.SigningJournal.Entry;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The durable entries of a signing journal, indexed for the checks of simulations and tests. */
+public final class JournalIndex {
+    private final Set<Subject> votes = new LinkedHashSet<>();
+    private final TreeSet<Subject> certificates = new TreeSet<>();
+    private final Map<BlockId, Block> blocks = new LinkedHashMap<>();
+    private Round floor = Round.GENESIS;
+
+    public void add(Entry entry) {
+        if (entry instanceof Entry.Signed signed) {
+            votes.add(signed.vote().subject());
+        } else if (entry instanceof Entry.Held held) {
+            certificates.add(held.certificate().subject());
+        } else if (entry instanceof Entry.Stored stored) {
+            blocks.put(stored.block().id(), stored.block());
+        } else if (entry instanceof Entry.Floor raised && raised.round().isAfter(floor)) {
+            floor = raised.round();
+        }
+    }
+
+    public void clear() {
+        votes.clear();
+        certificates.clear();
+        blocks.clear();
+        floor = Round.GENESIS;
+    }
+
+    /**
+     * Whether this vote survives a crash, or its round is not above the durable floor, so that nothing is signed in it
+     * any more.
+     */
+    public boolean isDurable(Subject subject) {
+        return votes.contains(subject) || !subject.round().isAfter(floor);
+    }
+
+    /** The subjects of the durable certificates, sorted. */
+    public NavigableSet<Subject> certificates() {
+        return Collections.unmodifiableNavigableSet(certificates);
+    }
+
+    /** A durable block. */
+    public Optional<Block> block(BlockId id) {
+        return Optional.ofNullable(blocks.get(id));
+    }
+
+    /** The durable blocks. */
+    public Set<BlockId> blocks() {
+        return Collections.unmodifiableSet(blocks.keySet());
+    }
+
+    /** The subjects of the durable votes. */
+    public Set<Subject> votes() {
+        return Collections.unmodifiableSet(votes);
+    }
+
+    /** The durable floor: rounds up to it are never signed in again. */
+    public Round floor() {
+        return floor;
+    }
+}

@@ -54,6 +54,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -208,17 +209,19 @@ public final class Chain implements Application {
 
     @Override
     public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
-        return execute(false, parent, context, transactions);
+        return execute(OptionalLong.empty(), parent, context, transactions);
     }
 
     @Override
-    public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
-        return execute(true, parent, context, transactions);
+    public Outcome propose(
+            MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
+        return execute(OptionalLong.of(workPerSource), parent, context, transactions);
     }
 
     /** @param proposing whether the block may omit transactions */
+    /** @param workPerSource present if the block is being proposed */
     private Outcome execute(
-            boolean proposing, MerkleState parent, BlockContext context, List<Transaction> transactions) {
+            OptionalLong workPerSource, MerkleState parent, BlockContext context, List<Transaction> transactions) {
         unsupported(parent).ifPresent(reason -> {
             throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason.message());
         });
@@ -229,8 +232,8 @@ public final class Chain implements Application {
             return new Outcome.Invalid(invalid.get());
         }
         BlockExecutor block = new BlockExecutor(parent, senders, modules, context, spending(parent, context.time()));
-        if (proposing) {
-            fill(block, senders, transactions);
+        if (workPerSource.isPresent()) {
+            fill(block, senders, transactions, workPerSource.getAsLong());
             return block.finish(rules.genesis());
         }
         for (Transaction transaction : transactions) {
@@ -304,8 +307,8 @@ public final class Chain implements Application {
     }
 
     /** Fills a leader's block. It omits what cannot be paid for, and what exceeds its member's share of the work. */
-    private static void fill(BlockExecutor block, Senders senders, List<Transaction> offered) {
-        WorkShares shares = new WorkShares(offered, transaction -> share(senders, transaction));
+    private static void fill(BlockExecutor block, Senders senders, List<Transaction> offered, long workPerSource) {
+        WorkShares shares = new WorkShares(offered, workPerSource, transaction -> share(senders, transaction));
         for (Transaction transaction : offered) {
             if (shares.isUsedUp(transaction)) {
                 continue;

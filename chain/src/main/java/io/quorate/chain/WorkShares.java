@@ -19,7 +19,7 @@ final class WorkShares {
     private final Map<Share, Long> used = new LinkedHashMap<>();
     private final long limit;
 
-    WorkShares(List<Transaction> offered, Function<Transaction, Optional<Share>> shareOf) {
+    WorkShares(List<Transaction> offered, long workPerSource, Function<Transaction, Optional<Share>> shareOf) {
         for (Transaction transaction : offered) {
             // A transaction without a share is rejected before it does any work.
             shareOf.apply(transaction).ifPresent(share -> {
@@ -28,8 +28,9 @@ final class WorkShares {
             });
         }
         // The last transaction of a share may overshoot it, so room for one is left over.
-        this.limit =
-                used.size() <= 1 ? Long.MAX_VALUE : (Chain.MAX_BLOCK_WORK - Chain.MAX_TRANSACTION_WORK) / used.size();
+        this.limit = used.size() <= 1
+                ? workPerSource
+                : Math.min(workPerSource, (Chain.MAX_BLOCK_WORK - Chain.MAX_TRANSACTION_WORK) / used.size());
     }
 
     /** Whether the transaction's member has used up its share. Its later ones then wait too, so they keep their order. */

@@ -2,69 +2,46 @@ package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.module.Operation;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.types.Height;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.ValidatorIndex;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** ledger.md, Work: how a leader divides a block's work among members. */
+/** ledger.md, Work. */
 class WorkSharesTest {
-    private final MemberChain chain = new MemberChain();
+    private final Transaction ofAcme = transaction(1);
+    private final Transaction ofBolt = transaction(2);
 
-    WorkSharesTest() {
-        chain.install();
+    private static Transaction transaction(int salt) {
+        return new Transaction.Draft(
+                        new ChainId(Hash.ZERO),
+                        PublicKey.of(new byte[32]),
+                        new Transaction.Salt(0, salt),
+                        new BlockTime(1),
+                        List.of())
+                .signed(Signature.of(new byte[64]));
     }
 
-    /** A transaction of member d that takes about a fortieth of a block's work. */
-    private Transaction laborious() {
-        return chain.transaction(
-                "d operator",
-                IntStream.range(0, 256)
-                        .mapToObj(i -> MemberChain.write("d/" + i))
-                        .toArray(Operation[]::new));
-    }
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theLeadersOwnLimitEndsTheShareOfOneSourceOnly(int sources) {
+        WorkShares shares = new WorkShares(
+                List.of(ofAcme, ofBolt).subList(0, sources),
+                1_000,
+                transaction -> Optional.of(new Application.Share(transaction.equals(ofAcme) ? "acme" : "bolt", false)));
 
-    private Execution propose(List<Transaction> offered) {
-        BlockContext first =
-                new BlockContext(new Height(1), chain.epoch, chain.time, chain.set, new ValidatorIndex(0), false);
-        Execution proposed = (Execution) chain.chain.propose(chain.state(), first, offered);
-        assertThat(((Execution) chain.chain.execute(chain.state(), first, proposed.included(offered))).stateRoot())
-                .as("the root that validators compute")
-                .isEqualTo(proposed.stateRoot());
-        return proposed;
-    }
+        shares.add(ofAcme, 999);
+        assertThat(shares.isUsedUp(ofAcme)).isFalse();
 
-    @Test
-    void expensiveTransactionsOfOneMemberDoNotCrowdOutAnotherMember() {
-        List<Transaction> heavy =
-                IntStream.range(0, 100).mapToObj(i -> laborious()).toList();
-        List<Transaction> light = IntStream.range(0, 100)
-                .mapToObj(i -> chain.transaction("a operator", MemberChain.write("a/" + i)))
-                .toList();
-        List<Transaction> inTurns = new ArrayList<>();
-        for (int i = 0; i < 100; i++) {
-            inTurns.addAll(List.of(heavy.get(i), light.get(i)));
-        }
-
-        List<Transaction> included = propose(inTurns).included(inTurns);
-
-        assertThat(included).containsAll(light);
-        assertThat(included.stream().filter(heavy::contains).toList())
-                .isNotEmpty()
-                .isEqualTo(heavy.subList(0, included.size() - light.size()));
-    }
-
-    @Test
-    void aMemberThatIsAloneGetsTheWholeBlock() {
-        Execution proposed =
-                propose(IntStream.range(0, 100).mapToObj(i -> laborious()).toList());
-
-        assertThat(proposed.work()).isGreaterThan(Chain.MAX_BLOCK_WORK * 9 / 10);
+        shares.add(ofAcme, 1);
+        assertThat(shares.isUsedUp(ofAcme)).isTrue();
+        assertThat(shares.isUsedUp(ofBolt)).isFalse();
     }
 }

@@ -4,8 +4,11 @@ import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scenario.SimulateOptions;
+import io.quorate.simulator.time.SeededRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -26,7 +29,28 @@ public final class BeyondToleranceScenarios {
      * chain.
      */
     public static Stream<Scenario> forks() {
-        return LongStream.range(36, 70).mapToObj(BeyondToleranceScenarios::fork);
+        return LongStream.range(0, 10_000)
+                .mapToObj(BeyondToleranceScenarios::fork)
+                .filter(BeyondToleranceScenarios::separatesTheTwins)
+                .limit(12);
+    }
+
+    /** Whether the honest validators share no twin, which a fork needs. The draws are those with which a run connects twins. */
+    private static boolean separatesTheTwins(Scenario scenario) {
+        SeededRandom random = SeededRandom.of(scenario.seed(), "twins");
+        for (int twin = 0; twin < scenario.faulty().size(); twin++) {
+            Set<Integer> sides = new TreeSet<>();
+            for (int other = 0; other < scenario.nodes(); other++) {
+                int side = random.below(3);
+                if (scenario.isHonest(other)) {
+                    sides.add(side);
+                }
+            }
+            if (!sides.equals(Set.of(0, 1))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static Scenario fork(long seed) {

@@ -76,7 +76,7 @@ public final class SimulateCommand implements Callable<Integer> {
                     + " nullify-and-finalize, invalid-block, wrong-root, stale-parent, withhold,"
                     + " forge-certificates, replay, future-spam, frame, half, twins, mangle, dawdle, nullify,"
                     + " brag, chameleon, over-limit, bad-transaction, forge-evidence, signature-flood,"
-                    + " split-finalize, split-notarize.")
+                    + " split-finalize, split-notarize, sabotage.")
     private List<String> byzantine = new ArrayList<>();
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "42", description = "Random seed. Default: 42.")
@@ -115,6 +115,12 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Option(names = "--crashes", paramLabel = "N", description = "Number of crashes at random times.")
     private Optional<Integer> crashes = Optional.empty();
+
+    @Option(
+            names = "--cores",
+            paramLabel = "N",
+            description = "Let signatures and execution take time, on N cores for each node. Default: they take none.")
+    private Optional<Integer> cores = Optional.empty();
 
     @Option(
             names = "--scheme",
@@ -239,7 +245,8 @@ public final class SimulateCommand implements Callable<Integer> {
                             "--loss",
                             "--duplication",
                             "--partition",
-                            "--crashes"));
+                            "--crashes",
+                            "--cores"));
         } else {
             requirePresent("--mix", List.of("--minutes", "--without", "--stop-after"));
         }
@@ -306,7 +313,7 @@ public final class SimulateCommand implements Callable<Integer> {
                         .withViews(stopAfter.orElse(whole.views()))
                         .withScheme(scheme);
             }
-            return new SimulateOptions(
+            Scenario chosen = new SimulateOptions(
                             nodes.orElse(NODES),
                             faulty.orElse(0),
                             seed,
@@ -320,6 +327,7 @@ public final class SimulateCommand implements Callable<Integer> {
                             crashes.orElse(0))
                     .scenario()
                     .withScheme(scheme);
+            return cores.map(chosen::withCores).orElse(chosen);
         } catch (ScenarioException e) {
             throw OperatorException.usage("simulate: " + e.getMessage());
         }
@@ -348,6 +356,7 @@ public final class SimulateCommand implements Callable<Integer> {
         options.addAll(List.of("--loss", Double.toString(loss.orElse(0.0))));
         options.addAll(List.of("--duplication", Double.toString(duplication.orElse(0.0))));
         options.addAll(List.of("--crashes", Integer.toString(crashes.orElse(0))));
+        cores.ifPresent(count -> options.addAll(List.of("--cores", Integer.toString(count))));
         partition.ifPresent(span -> options.addAll(List.of("--partition", span)));
         return options;
     }

@@ -18,17 +18,17 @@ import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.network.limits.AcceptLimit;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Lease;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Rate;
 import io.quorate.network.limits.ReadThrottle;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
-import io.quorate.network.limits.ResourceScope.Level;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.ResourceScope.Level;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -142,7 +142,7 @@ public final class HttpServer implements AutoCloseable {
                 .handler(new AcceptLimit(
                         tree.rate(Resource.CONNECTS),
                         tree.capacity(port.sockets, Limit.ofCallers(limits.connections() + MAX_PENDING_SOCKETS)),
-                        child -> ResourceScope.caller(Origin.of(child.remoteAddress()))))
+                        child -> Origin.of(child.remoteAddress()).callerScope()))
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES) // connections inherit it before their first byte
@@ -185,7 +185,7 @@ public final class HttpServer implements AutoCloseable {
             @Override
             protected void initChannel(SocketChannel channel) {
                 Origin from = Origin.of(channel.remoteAddress());
-                ResourceScope scope = ResourceScope.caller(from);
+                ResourceScope scope = from.callerScope();
                 Optional<Lease> slot = slots.reserve(scope, 1, () -> LingeringClose.closeNow(channel));
                 if (slot.isEmpty()) {
                     var unused = channel.close();

@@ -1,7 +1,7 @@
 package io.quorate.network.http;
 
 import io.netty.handler.ssl.SslContext;
-import io.quorate.network.limits.ResourceScope;
+import io.quorate.protocol.limits.ResourceScope;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -25,6 +25,6 @@ public interface HttpService {
 
     /** The scope that pays for a request. */
     default ResourceScope scope(HttpHead head) {
-        return ResourceScope.caller(head.from());
+        return head.from().callerScope();
     }
 }

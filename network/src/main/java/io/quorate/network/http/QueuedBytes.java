@@ -1,8 +1,8 @@
 package io.quorate.network.http;
 
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Lease;
-import io.quorate.network.limits.ResourceScope;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.ResourceScope;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,9 +1,9 @@
 package io.quorate.network.http;
 
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Resource;
 import io.quorate.network.memory.MemoryBudget;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Resource;
 import java.time.Duration;
 
 /**

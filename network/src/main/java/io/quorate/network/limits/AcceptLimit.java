@@ -5,6 +5,10 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.AttributeKey;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.ResourceScope;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -3,6 +3,8 @@ package io.quorate.network.limits;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.ResourceScope;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

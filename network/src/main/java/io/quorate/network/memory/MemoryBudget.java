@@ -1,6 +1,7 @@
 package io.quorate.network.memory;
 
 import io.quorate.protocol.consensus.BlockMemory;
+import io.quorate.protocol.limits.NodeSize;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -100,8 +101,13 @@ public record MemoryBudget(long total) {
      * @param least room for its largest entry
      */
     public long scale(long full, long least) {
-        double share = (double) heap() / FULL_QUEUES.heap();
-        return Math.min(full, Math.max(least, (long) (full * share)));
+        return nodeSize(NodeSize.DEFAULT_UPLINK_MEGABITS).scale(full, least);
+    }
+
+    /** Returns the size of a node with this memory, this machine's processors and an uplink in Mbit/s. */
+    public NodeSize nodeSize(int uplinkMegabits) {
+        return new NodeSize(
+                Runtime.getRuntime().availableProcessors(), (double) heap() / FULL_QUEUES.heap(), uplinkMegabits);
     }
 
     /**

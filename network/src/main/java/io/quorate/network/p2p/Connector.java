@@ -20,14 +20,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.limits.AcceptLimit;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Lease;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.LimitTree;
 import io.quorate.network.limits.ReadThrottle;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
-import io.quorate.network.limits.ResourceScope.Level;
 import io.quorate.network.p2p.connection.Frame;
 import io.quorate.network.p2p.connection.FrameDecoder;
 import io.quorate.network.p2p.connection.MessageCodec;
@@ -46,6 +39,13 @@ import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.gossip.Reputation;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.ResourceScope.Level;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -264,14 +264,14 @@ final class Connector implements AutoCloseable {
         Origin origin = Origin.of(child.remoteAddress());
         return child.remoteAddress() instanceof InetSocketAddress remote && book.isOfValidator(remote.getAddress())
                 ? ResourceScope.validatorOf("address " + origin.host().text())
-                : ResourceScope.handshake(origin);
+                : origin.handshakeScope();
     }
 
     /** The same for a connection that this node has dialled. */
     private ResourceScope handshakeScope(PeerId peer, InetSocketAddress address) {
         return environment.peerTable().isNamed(peer) || book.validators().contains(peer)
                 ? ResourceScope.validatorOf("peer " + peer)
-                : ResourceScope.handshake(Origin.of(address));
+                : Origin.of(address).handshakeScope();
     }
 
     private Channel listen(InetSocketAddress address) throws IOException {

@@ -1,6 +1,5 @@
 package io.quorate.network.p2p;
 
-import io.quorate.network.limits.LimitTree;
 import io.quorate.network.p2p.connection.MessageCodec;
 import io.quorate.network.p2p.connection.PartialMessages;
 import io.quorate.network.p2p.connection.Traffic;
@@ -8,6 +7,7 @@ import io.quorate.network.p2p.discovery.PeerExchange;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.protocol.gossip.Reputation;
+import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 

@@ -2,12 +2,12 @@ package io.quorate.network.p2p;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Lease;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.p2p.connection.Frame;
 import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.connection.Priority;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.MessageKind;
 import java.util.List;
 import java.util.Optional;

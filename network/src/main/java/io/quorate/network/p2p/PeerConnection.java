@@ -8,11 +8,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.network.limits.Lease;
-import io.quorate.network.limits.Rate;
 import io.quorate.network.limits.ReadThrottle;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.p2p.admission.AdmissionDecision;
 import io.quorate.network.p2p.admission.AdmissionPolicy;
 import io.quorate.network.p2p.admission.Principal;
@@ -28,6 +24,10 @@ import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.PrintableText;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
@@ -148,7 +148,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** A node that the operator named has a share like a member. A reserved one may carry all consensus traffic. */
     private ResourceScope scopeOf(Principal principal) {
         if (principal instanceof Principal.Public) {
-            return ResourceScope.publicHost(origin).connection(id.toString());
+            return origin.publicScope().connection(id.toString());
         }
         String member = principal.member().orElse("peer " + id);
         boolean carriesConsensus = environment.peerTable().isTrusted(id, hello);

@@ -1,8 +1,6 @@
 package io.quorate.network.p2p;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.p2p.admission.AdmissionPolicy;
 import io.quorate.network.p2p.admission.Principal;
 import io.quorate.network.p2p.connection.MessageCodec;
@@ -16,6 +14,9 @@ import io.quorate.network.transport.Origin;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.gossip.Reputation.Sanction;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
@@ -351,17 +352,17 @@ public final class PeerNetwork implements Network, AutoCloseable {
         return limits;
     }
 
+    /** Returns the limits of this node, with the scopes of its peers. */
+    public PeerLimits peerLimits() {
+        return new PeerLimits(limits(), this::scope);
+    }
+
     /** The scope that a peer got at its admission; a public one if it is not connected. */
     public ResourceScope scope(PeerId peer) {
         return peerTable
                 .find(peer)
                 .map(PeerConnection::scope)
-                .orElseGet(() -> ResourceScope.publicHost(Origin.UNKNOWN).connection(peer.toString()));
-    }
-
-    /** Whether a peer is reserved, or is connected as a validator of the current set. */
-    public boolean isTrusted(PeerId peer) {
-        return peerTable.isReserved(peer) || peerTable.validator(peer).isPresent();
+                .orElseGet(() -> Origin.UNKNOWN.publicScope().connection(peer.toString()));
     }
 
     /** The key that a connected peer proved, if it is that of a current validator. */

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannelConfig;
 import io.quorate.network.limits.ReadThrottle;
-import io.quorate.network.limits.ResourceScope;
+import io.quorate.protocol.limits.ResourceScope;
 
 /**
  * Keeps the kernel's receive buffer small for a connection that is not reserved. Linux lets the buffer of a peer that

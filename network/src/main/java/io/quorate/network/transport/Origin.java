@@ -1,5 +1,6 @@
 package io.quorate.network.transport;
 
+import io.quorate.protocol.limits.ResourceScope;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -24,5 +25,20 @@ public record Origin(AddressRange network, AddressRange host) {
     /** The origin of a connection with this remote address. */
     public static Origin of(SocketAddress remote) {
         return remote instanceof InetSocketAddress socket && !socket.isUnresolved() ? of(socket.getAddress()) : UNKNOWN;
+    }
+
+    /** Returns the scope of this host if it belongs to no member and has no token. */
+    public ResourceScope publicScope() {
+        return ResourceScope.publicHost(network.text(), host.text());
+    }
+
+    /** Returns the scope of this host's connections that are still in the handshake. */
+    public ResourceScope handshakeScope() {
+        return ResourceScope.handshake(network.text(), host.text());
+    }
+
+    /** Returns the scope of a caller of which only the address is known. */
+    public ResourceScope callerScope() {
+        return equals(LOOPBACK) ? ResourceScope.LOCAL : publicScope();
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.SslContext;
-import io.quorate.network.limits.LimitTree;
 import io.quorate.network.transport.Clocks;
+import io.quorate.protocol.limits.LimitTree;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

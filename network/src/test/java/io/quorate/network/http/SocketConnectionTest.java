@@ -16,16 +16,16 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.util.ReferenceCountUtil;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Rate;
 import io.quorate.network.limits.ReadThrottle;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
-import io.quorate.network.limits.ResourceScope.Level;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Origin;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.ResourceScope.Level;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -165,7 +165,9 @@ class SocketConnectionTest {
                 Resource.HTTP_TIME.limit(),
                 new Clocks(InstantSource.system(), () -> 0, () -> cpu.addAndGet(1_000_000_000)));
         Peer peer = new Peer(true);
-        peer.channel.pipeline().addLast(new ReadThrottle(time, ResourceScope.publicHost(Origin.named("greedy"))));
+        peer.channel
+                .pipeline()
+                .addLast(new ReadThrottle(time, Origin.named("greedy").publicScope()));
 
         peer.send(10);
         assertThat(peer.channel.config().isAutoRead())

@@ -3,14 +3,19 @@ package io.quorate.network.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.quorate.network.limits.ResourceScope.Level;
 import io.quorate.network.transport.Origin;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.ResourceScope.Level;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AcceptLimitTest {
-    private static final ResourceScope UNKNOWN = ResourceScope.handshake(Origin.named("eve"));
+    private static final ResourceScope UNKNOWN = Origin.named("eve").handshakeScope();
     private static final ResourceScope VALIDATOR = ResourceScope.validatorOf("bob");
 
     private final TestClocks time = new TestClocks();
@@ -67,8 +72,7 @@ class AcceptLimitTest {
     @Test
     void connectionFloodFromOneHostIsRateLimitedAndDoesNotBlockOthers() {
         assertThat(accepted(UNKNOWN, 2_500)).isEqualTo(2_001);
-        assertThat(accepted(ResourceScope.handshake(Origin.named("charlie")), 10))
-                .isEqualTo(10);
+        assertThat(accepted(Origin.named("charlie").handshakeScope(), 10)).isEqualTo(10);
         assertThat(accepted(VALIDATOR, 10)).isEqualTo(10);
         assertThat(accepted(ResourceScope.LOCAL, 2_500)).isEqualTo(2_500);
 

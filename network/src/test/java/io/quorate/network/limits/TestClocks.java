@@ -3,6 +3,7 @@ package io.quorate.network.limits;
 import io.quorate.network.transport.AddressRange;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Origin;
+import io.quorate.protocol.limits.ResourceScope;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,7 +30,6 @@ public final class TestClocks {
 
     /** A public host. */
     public static ResourceScope host(String network, int number) {
-        return ResourceScope.publicHost(
-                new Origin(new AddressRange(network), new AddressRange(network + " " + number)));
+        return new Origin(new AddressRange(network), new AddressRange(network + " " + number)).publicScope();
     }
 }

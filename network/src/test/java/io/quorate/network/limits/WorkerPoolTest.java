@@ -3,7 +3,12 @@ package io.quorate.network.limits;
 import static io.quorate.network.limits.TestClocks.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.network.limits.ResourceScope.Level;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.ResourceScope.Level;
+import io.quorate.protocol.limits.Scheduler;
+import io.quorate.protocol.limits.Slice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -21,8 +26,8 @@ class WorkerPoolTest {
     private final List<String> dropped = new ArrayList<>();
     private final Capacity room = new Capacity(Limit.of(Level.NODE, 3));
     private volatile boolean eveWaits = true;
-    private final WorkerPool pool =
-            new WorkerPool("test", 1, room, scope -> eveWaits && scope.equals(EVE) ? 1_000_000 : 0);
+    private final Scheduler<Slice> queue = new Scheduler<>(scope -> eveWaits && scope.equals(EVE) ? 1_000_000 : 0);
+    private final WorkerPool pool = new WorkerPool("test", 1, queue);
 
     @AfterEach
     void close() {
@@ -30,7 +35,7 @@ class WorkerPoolTest {
     }
 
     private void add(ResourceScope scope, String name) {
-        pool.add(new WorkerPool.Task(scope, 1, 1, () -> ran.add(name), () -> dropped.add(name)));
+        queue.add(new Scheduler.Task<>(scope, room, 1, () -> () -> ran.add(name), () -> dropped.add(name)));
     }
 
     private String next() throws InterruptedException {
@@ -52,11 +57,11 @@ class WorkerPoolTest {
 
     @Test
     void aTaskThatFailsDoesNotEndItsThread() throws InterruptedException {
-        Runnable failing = () -> {
+        Slice failing = () -> {
             Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> ran.add(failure.getMessage()));
             throw new IllegalStateException("reported");
         };
-        pool.add(new WorkerPool.Task(BOB, 1, 1, failing, () -> {}));
+        queue.add(new Scheduler.Task<>(BOB, room, 1, failing, () -> {}));
         add(BOB, "b1");
 
         assertThat(List.of(next(), next())).containsExactly("reported", "b1");

@@ -3,14 +3,14 @@ package io.quorate.network.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Resource;
 import io.quorate.network.p2p.TestPeer.Event;
 import io.quorate.network.p2p.admission.AdmissionPolicy;
 import io.quorate.network.p2p.admission.AdmissionPolicy.Mode;
 import io.quorate.network.p2p.admission.Principal;
 import io.quorate.network.p2p.admission.Roster;
 import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;

@@ -3,7 +3,6 @@ package io.quorate.network.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.DefaultEventLoop;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.p2p.discovery.OwnRecord;
 import io.quorate.network.p2p.discovery.PeerBook;
 import io.quorate.network.p2p.discovery.PeerExchange;
@@ -93,9 +92,7 @@ class DialerTest {
                     dialer::wake,
                     () -> {});
             PeerExchange.Sender untrusted = new PeerExchange.Sender(
-                    TestPeer.key(2).peerId(),
-                    InetAddress.getLoopbackAddress(),
-                    ResourceScope.publicHost(Origin.UNKNOWN));
+                    TestPeer.key(2).peerId(), InetAddress.getLoopbackAddress(), Origin.UNKNOWN.publicScope());
 
             dialer.wake(); // finds nobody to dial
             loop.submit(() -> {}).syncUninterruptibly();
@@ -137,7 +134,7 @@ class DialerTest {
                         new PeerExchange.Sender(
                                 TestPeer.key(2).peerId(),
                                 InetAddress.getLoopbackAddress(),
-                                ResourceScope.publicHost(Origin.UNKNOWN)),
+                                Origin.UNKNOWN.publicScope()),
                         PeersMessage.of(List.of(PeerRecord.sign(TestPeer.identity(i), 1, List.of(name))))
                                 .encode());
             }

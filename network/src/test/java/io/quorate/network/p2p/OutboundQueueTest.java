@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.p2p.OutboundQueue.Offer;
 import io.quorate.network.p2p.connection.Frame;
 import io.quorate.network.p2p.connection.FrameKind;
@@ -16,6 +13,9 @@ import io.quorate.network.p2p.connection.Priority;
 import io.quorate.network.p2p.connection.Reassembly;
 import io.quorate.network.transport.Origin;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.MessageKind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ class OutboundQueueTest {
 
     private static final long PUBLIC_BYTES = 32 << 20;
     private static final ResourceScope VALIDATOR = ResourceScope.validatorOf("bob");
-    private static final ResourceScope PUBLIC = ResourceScope.publicHost(Origin.UNKNOWN);
+    private static final ResourceScope PUBLIC = Origin.UNKNOWN.publicScope();
 
     private final Capacity budget = new Capacity(Resource.SEND_QUEUE.limit());
     private final OutboundQueue queue = new OutboundQueue(

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.Resource;
 import io.quorate.network.p2p.TestPeer.Event;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Identity;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import java.io.IOException;

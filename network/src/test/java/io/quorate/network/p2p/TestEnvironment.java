@@ -1,9 +1,5 @@
 package io.quorate.network.p2p;
 
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.Resource;
 import io.quorate.network.p2p.connection.MessageCodec;
 import io.quorate.network.p2p.connection.PartialMessages;
 import io.quorate.network.p2p.connection.Traffic;
@@ -14,6 +10,10 @@ import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.transport.Clocks;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.gossip.Reputation;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;

@@ -42,7 +42,8 @@ public record NodeConfig(
         Rpc rpc,
         Metrics metrics,
         LogConfig log,
-        MemoryBudget memory) {
+        MemoryBudget memory,
+        int uplinkMegabits) {
     /** An Ed25519 key, or the address of a longer one. */
     private static final Pattern OWNER_ADDRESS = Pattern.compile("\\p{XDigit}{64}(\\p{XDigit}{4})?");
 
@@ -269,7 +270,8 @@ public record NodeConfig(
                 rpc,
                 metrics,
                 log,
-                settings.get(Setting.MEMORY)));
+                settings.get(Setting.MEMORY),
+                settings.get(Setting.UPLINK)));
     }
 
     private static Identity identity(

@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import ch.qos.logback.classic.Level;
 import io.quorate.network.memory.MemoryBudget;
+import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -96,6 +97,12 @@ public record Setting<T>(
             "The listen address for peer connections. Default: 0.0.0.0; with development keys, 127.0.0.1.");
     static final Setting<Integer> PORT =
             of("port", "PORT", SettingTypes.PORT, "30333", "The listen port for peer connections.");
+    static final Setting<Integer> UPLINK = of(
+            "uplink",
+            "MBIT/S",
+            SettingTypes.COUNT,
+            Integer.toString(NodeSize.DEFAULT_UPLINK_MEGABITS),
+            "What this node's link to its peers can send, in Mbit/s. Serving members' requests takes at most a quarter.");
     static final Setting<List<String>> PUBLIC_ADDR = list(
             "public-addr",
             "ADDR[,ADDR...]",

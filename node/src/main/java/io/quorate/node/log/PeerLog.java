@@ -1,11 +1,11 @@
 package io.quorate.node.log;
 
-import io.quorate.network.limits.Offenders.Offender;
 import io.quorate.network.memory.BoundedMap;
 import io.quorate.network.p2p.FailedConnection;
 import io.quorate.network.p2p.FaultReport;
 import io.quorate.network.p2p.PeerInfo;
 import io.quorate.protocol.gossip.Reputation.Sanction;
+import io.quorate.protocol.limits.Offenders.Offender;
 import io.quorate.protocol.types.PeerId;
 import java.util.HashSet;
 import java.util.List;

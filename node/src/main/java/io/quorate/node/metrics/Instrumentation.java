@@ -1,14 +1,12 @@
 package io.quorate.node.metrics;
 
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.ObservedScheme;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.network.limits.LimitTree;
 import io.quorate.network.p2p.connection.Traffic;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.types.MessageKind;
@@ -96,48 +94,7 @@ public final class Instrumentation implements AutoCloseable {
     /** Wraps the signature scheme to count verifications. */
     public SignatureScheme counted(SignatureScheme scheme) {
         metrics.signaturesVerified(scheme.id(), 0);
-        return new SignatureScheme() {
-            @Override
-            public String id() {
-                return scheme.id();
-            }
-
-            @Override
-            public List<SignatureScheme> members() {
-                return scheme.members();
-            }
-
-            @Override
-            public int publicKeyLength() {
-                return scheme.publicKeyLength();
-            }
-
-            @Override
-            public int signatureLength() {
-                return scheme.signatureLength();
-            }
-
-            @Override
-            public int seedLength() {
-                return scheme.seedLength();
-            }
-
-            @Override
-            public boolean isCanonicalKey(PublicKey key) {
-                return scheme.isCanonicalKey(key);
-            }
-
-            @Override
-            public boolean verify(PublicKey key, byte[] message, Signature signature) {
-                metrics.signaturesVerified(scheme.id(), 1);
-                return scheme.verify(key, message, signature);
-            }
-
-            @Override
-            public Signer signer(byte[] seed) {
-                return scheme.signer(seed);
-            }
-        };
+        return new ObservedScheme(scheme, () -> metrics.signaturesVerified(scheme.id(), 1));
     }
 
     /** Updates the gauges of the node's health. Call from one thread only. */

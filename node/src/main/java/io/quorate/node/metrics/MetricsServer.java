@@ -9,7 +9,7 @@ import io.quorate.network.http.HttpLimits;
 import io.quorate.network.http.HttpServer;
 import io.quorate.network.http.HttpService;
 import io.quorate.network.http.PortInUseException;
-import io.quorate.network.limits.LimitTree;
+import io.quorate.protocol.limits.LimitTree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

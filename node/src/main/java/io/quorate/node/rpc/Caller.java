@@ -1,8 +1,8 @@
 package io.quorate.node.rpc;
 
-import io.quorate.network.limits.Lease;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.ResourceScope;
 
 /** The sender of one request body. */
 public interface Caller {

@@ -1,11 +1,14 @@
 package io.quorate.node.rpc;
 
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.limits.WorkerPool;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.Scheduler;
+import io.quorate.protocol.limits.Slice;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -27,14 +30,17 @@ public final class Workers implements AutoCloseable {
     private static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
     private final Rate time;
+    private final Capacity room;
+    private final Scheduler<Slice> queue;
     private final WorkerPool calls;
     private final ThreadPoolExecutor completions;
     private final ScheduledThreadPoolExecutor timers;
 
     public Workers(int threads, int queued, LimitTree limits) {
         time = limits.rate(Resource.CALL_TIME);
-        calls = new WorkerPool(
-                "rpc-call", threads, limits.capacity(Resource.QUEUED_CALLS, Limit.ofCallers(queued)), time::waitNanos);
+        room = limits.capacity(Resource.QUEUED_CALLS, Limit.ofCallers(queued));
+        queue = new Scheduler<>(time::waitNanos);
+        calls = new WorkerPool("rpc-call", threads, queue);
         completions =
                 new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), named("rpc-completion"));
         timers = new ScheduledThreadPoolExecutor(1, named("rpc-timer"));
@@ -63,8 +69,11 @@ public final class Workers implements AutoCloseable {
             return;
         }
         long deadline = time.nanos() + MAX_DELAY.toNanos();
-        calls.add(new WorkerPool.Task(
-                from, 1, 1, () -> time.run(from, time.nanos() - deadline > 0 ? refuse : call), refused));
+        Slice whole = () -> {
+            time.run(from, time.nanos() - deadline > 0 ? refuse : call);
+            return () -> {};
+        };
+        queue.add(new Scheduler.Task<>(from, room, 1, whole, refused));
     }
 
     /** Completes a call that waited, to keep the calling thread free; on that thread only if the workers are stopped. */

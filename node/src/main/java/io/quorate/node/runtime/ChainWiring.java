@@ -6,8 +6,8 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.log.ModuleErrorLog;
 import io.quorate.node.metrics.Instrumentation;
-import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.protocol.consensus.GuardedApplication;
+import io.quorate.protocol.ingress.SeenTransactions;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.TransactionFilter;
 

@@ -55,7 +55,7 @@ record EpochEvents(
     private void publishSet() {
         new ValidatorSlots(published::sets, network::validators).onEpoch();
         instruments.validatorsChanged(currentSet());
-        verifierPool.onEpoch(); // last, as it depends on the scopes of the peers
+        verifierPool.queues().onEpoch(); // last, as it depends on the scopes of the peers
     }
 
     /** Returns whether the active key has changed. */

@@ -1,12 +1,12 @@
 package io.quorate.node.runtime;
 
-import io.quorate.network.limits.LimitTree;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
+import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.scheduling.Inbox;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Parameters;
 import java.time.Duration;
@@ -17,14 +17,15 @@ final class NodeContext {
     final Genesis genesis;
     final LimitTree limits;
     final MempoolConfig mempool;
-    final Inbox inbox = new Inbox();
+    final Inbox inbox;
     final Published published = new Published();
     final Termination termination = new Termination();
 
     NodeContext(NodeConfig config) {
         this.config = config;
         this.genesis = config.genesis();
-        this.limits = new LimitTree(Clocks.system(), config.memory());
+        this.limits = new LimitTree(Clocks.system(), config.memory().nodeSize(config.uplinkMegabits()));
+        this.inbox = new Inbox(limits);
         this.mempool = mempool(config.memory());
     }
 

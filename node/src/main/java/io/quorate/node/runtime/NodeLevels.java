@@ -1,13 +1,13 @@
 package io.quorate.node.runtime;
 
 import io.quorate.chain.ChainQueries;
-import io.quorate.network.limits.LimitTree;
 import io.quorate.network.p2p.PeerInfo;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.metrics.Levels;
-import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
+import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.scheduling.Inbox;
 
 /** The sources of the gauges that are read at each scrape. */
 record NodeLevels(Published published, PeerNetwork network, BlockStore store, LimitTree limits, Inbox inbox) {

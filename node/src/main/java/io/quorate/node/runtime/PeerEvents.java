@@ -8,13 +8,13 @@ import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.metrics.NodeMetrics;
-import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.node.runtime.core.VerifierPool;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.ResponseFilter;
+import io.quorate.protocol.scheduling.Inbox;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import java.util.Optional;
@@ -50,10 +50,8 @@ record PeerEvents(
         log.disconnected(peer, info, network.member(peer));
         heights.disconnected(peer);
         inbox.offer(new Input.Disconnected(peer));
-        verifierPool.forget(peer);
     }
 
-    /** Keeps the peer's messages that wait to be verified: among them are the first votes of the new epoch. */
     @Override
     public void renewing(PeerId peer, PeerInfo info) {
         inbox.offer(new Input.Disconnected(peer));

@@ -1,7 +1,6 @@
 package io.quorate.node.runtime;
 
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.network.limits.LimitTree;
 import io.quorate.network.p2p.NetworkConfig;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.connection.MessageCodec;
@@ -12,6 +11,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class PeerNetworks {
                     .withReserved(
                             addresses(config.network().reserved()),
                             config.network().reservedOnly())
-                    .withLimits(NetworkConfig.Limits.of(limits.memory()))
+                    .withLimits(NetworkConfig.Limits.of(config.memory()))
                     .withMdns(config.network().mdns())
                     .withName(config.identity().name())
                     .withDirectory(config.storage().basePath().resolve("net"));

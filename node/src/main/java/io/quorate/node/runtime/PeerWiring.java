@@ -1,7 +1,5 @@
 package io.quorate.node.runtime;
 
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.health.ValidatorNames;
@@ -11,6 +9,8 @@ import io.quorate.node.runtime.core.VerifierPool;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.ResponseFilter;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.scheduling.RangeServer;
 
 /** Creates the network of peers, and the path on which their messages are verified and reach the replica's inbox. */
 final class PeerWiring {
@@ -26,25 +26,25 @@ final class PeerWiring {
     final PeerLog log = new PeerLog(System::nanoTime);
     private final PeerHeights heights = new PeerHeights();
 
-    PeerWiring(NodeContext node, NodeKeys keys, ChainWiring execution, ValidatorNames names, Resources resources) {
+    PeerWiring(
+            NodeContext node,
+            NodeKeys keys,
+            BlockStore store,
+            ChainWiring execution,
+            ValidatorNames names,
+            Resources resources) {
         this.network = PeerNetworks.create(node.config, keys, execution.votes, node.limits);
         this.responses = new ResponseFilter(network);
         this.connected = new ConnectedPeers(network, heights, names, node.published);
         this.unreachableBootnodes = UnreachableBootnodes.of(node.config.network(), network.id(), System::nanoTime);
         this.certified = new CertifiedSubjects(node.published::position);
-        Ingress ingress = new Ingress(
-                execution.verifier,
-                keys.consensus()::holds,
-                certified,
-                execution.filter,
-                node.limits.capacity(Resource.NEXT_EPOCH).open(ResourceScope.NODE, 0)::resize);
+        Ingress ingress = new Ingress(execution.verifier, keys.consensus()::holds, certified, execution.filter);
         this.verifierPool = resources.add(new VerifierPool(
                 ingress,
+                new RangeServer(store, node.published::height, network, network.peerLimits()),
                 node.inbox,
-                network::scope,
-                () -> node.published.snapshot().self().isPresent(),
-                Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
-                node.limits));
+                network.peerLimits(),
+                () -> node.published.snapshot().self().isPresent()));
     }
 
     /** Opens the port and dials the peers. From now on their messages arrive. */

@@ -3,7 +3,6 @@ package io.quorate.node.runtime;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.network.limits.LimitTree;
 import io.quorate.network.memory.FullCollections;
 import io.quorate.node.health.DiskMonitor;
 import io.quorate.node.health.NodeHealth;
@@ -13,6 +12,7 @@ import io.quorate.node.log.HealthLog;
 import io.quorate.node.log.UpgradeLog;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.runtime.core.Published;
+import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.sync.Retention;
@@ -77,9 +77,9 @@ final class PeriodicChecks {
         peers.log.throttled(limits.offenders().recent());
         instruments.report(current);
         instruments.report(peers.network.traffic());
-        instruments.reportDropped(peers.verifierPool.dropped(), parts.node.inbox.dropped());
+        instruments.reportDropped(peers.verifierPool.queues().dropped(), parts.node.inbox.dropped());
         instruments.report(limits);
-        instruments.reportDuplicates(peers.verifierPool.repeated());
+        instruments.reportDuplicates(peers.verifierPool.queues().repeated());
     }
 
     /** It is found by the node key, which is the only key of a spare node that its member must have registered. */

@@ -44,6 +44,8 @@ final class ReplicaWiring {
                 .haltingAt(config.voting().haltHeight());
         ReplicaPorts ports = new ReplicaPorts(
                 peers.responses,
+                peers.network.peerLimits(),
+                peers.verifierPool.queues(),
                 timers,
                 storage.store,
                 monitoring.instruments.timed(storage.journal, storage.store.pendingWrite()),

@@ -6,8 +6,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Offenders;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.identity.Multiaddr;
@@ -25,9 +23,12 @@ import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.log.ModuleErrorLog;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.clients.FinalityWaiters;
-import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.protocol.gossip.BanTarget;
+import io.quorate.protocol.ingress.SeenTransactions;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Offenders;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
@@ -106,6 +107,8 @@ public final class StoppedNode implements NodeService, AutoCloseable {
         SignatureScheme votes = Chains.votes(genesis);
         ReplicaPorts ports = new ReplicaPorts(
                 Network.NONE,
+                PeerLimits.ofValidators(System::nanoTime),
+                (from, block) -> {},
                 (timer, delay) -> {},
                 store,
                 FileSigningJournal.open(

@@ -10,7 +10,6 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.network.limits.LimitTree;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeCertificate;
@@ -24,6 +23,8 @@ import io.quorate.node.config.Ports;
 import io.quorate.node.config.Problems;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.protocol.codec.SignerCodec;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.safety.KeyHistory;
 import io.quorate.protocol.safety.SigningService;
 import io.quorate.protocol.types.ChainId;
@@ -180,7 +181,7 @@ public final class SignerServer implements AutoCloseable {
                     address,
                     monitor::scrape,
                     Optional.of(monitor::health),
-                    new LimitTree(Clocks.system(), MemoryBudget.MINIMUM)));
+                    new LimitTree(Clocks.system(), MemoryBudget.MINIMUM.nodeSize(NodeSize.DEFAULT_UPLINK_MEGABITS))));
         } catch (IOException e) {
             throw OperatorException.failure(
                     "cannot serve metrics (" + e.getMessage() + "): choose another --prometheus-port", e);

@@ -5,15 +5,15 @@ import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope.Level;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.ResponseFilter;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope.Level;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Timer;
@@ -31,7 +31,6 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StagingDirectory;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -136,13 +135,7 @@ public final class SnapshotService implements AutoCloseable {
                 outbound,
                 network::isNamed,
                 setup.own());
-        this.server = new SnapshotServer(
-                config,
-                store,
-                new ChainSnapshots(),
-                outbound,
-                this::isTrusted,
-                ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+        this.server = new SnapshotServer(config, store, new ChainSnapshots(), outbound, network.peerLimits());
     }
 
     /** Restores the chain's state in the staging directory of a base path, with the memory of a command. */
@@ -157,10 +150,6 @@ public final class SnapshotService implements AutoCloseable {
                 chain::genesisBlock,
                 new ChainSnapshots(),
                 new StagingDirectory(base, chain.genesis().chain(), limits));
-    }
-
-    private boolean isTrusted(PeerId peer) {
-        return network.isTrusted(peer);
     }
 
     /** Takes snapshots of the store from now on, every {@code interval} heights. Call this before the replica starts. */
@@ -201,11 +190,11 @@ public final class SnapshotService implements AutoCloseable {
     /** Passes the ticks that are due, and sleeps until snapshot sync has something to do. */
     private void tick(int due) {
         passTicks(due);
-        int ticks = sync.ticksToNextAction();
+        int ticks = server.hasWaitingRequests() ? 1 : sync.ticksToNextAction();
         sleep(ticks, ticks * config.tick().toNanos());
     }
 
-    /** Ends a long sleep, because a peer's request needs its connection to be known and the quotas to be refilled. */
+    /** Ends a long sleep, because a reply needs its connection to be known, and a request may have to wait for a tick. */
     private void wake() {
         sleep.filter(current -> current.ticks() > 1).ifPresent(current -> {
             long left = Math.max(0, current.end().getDelay(TimeUnit.NANOSECONDS));

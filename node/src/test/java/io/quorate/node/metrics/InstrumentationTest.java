@@ -3,12 +3,12 @@ package io.quorate.node.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.MessageKind;
 import java.nio.file.Path;

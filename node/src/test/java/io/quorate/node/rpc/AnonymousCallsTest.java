@@ -8,13 +8,13 @@ import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.values.KvOperation;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Origin;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
@@ -48,7 +48,7 @@ class AnonymousCallsTest {
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
             Caller caller = Caller.overHttp(
-                    ResourceScope.publicHost(Origin.named("far")),
+                    Origin.named("far").publicScope(),
                     Rights.DEVELOPER,
                     new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0));
 
@@ -73,7 +73,7 @@ class AnonymousCallsTest {
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
                     submit(pending, 30_000).getBytes(StandardCharsets.UTF_8),
                     Caller.overHttp(
-                            ResourceScope.publicHost(Origin.named("far")),
+                            Origin.named("far").publicScope(),
                             Rights.DEVELOPER,
                             new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)));
 
@@ -135,7 +135,7 @@ class AnonymousCallsTest {
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
                     call("tx.wait", awaited.id().toString(), 30_000).getBytes(StandardCharsets.UTF_8),
                     Caller.overHttp(
-                            ResourceScope.publicHost(Origin.named("far")),
+                            Origin.named("far").publicScope(),
                             Rights.DEVELOPER,
                             new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)));
 

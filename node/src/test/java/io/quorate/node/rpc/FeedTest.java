@@ -3,17 +3,17 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.network.http.SocketPeer;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Origin;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
 import io.quorate.node.rpc.feed.SubscriptionMethods;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -199,7 +199,7 @@ class FeedTest {
         AtomicLong nanos = new AtomicLong();
         Rate budget =
                 new Rate(Resource.SUBSCRIPTION_TIME.limit(), new Clocks(InstantSource.system(), nanos::get, () -> 0));
-        ResourceScope eve = ResourceScope.publicHost(Origin.named("eve"));
+        ResourceScope eve = Origin.named("eve").publicScope();
         budget.charge(eve, Duration.ofSeconds(2).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(

@@ -9,12 +9,12 @@ import io.quorate.api.json.Json;
 import io.quorate.api.json.JsonSchema;
 import io.quorate.api.json.Parameter;
 import io.quorate.network.LogCapture;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Origin;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.ResourceScope;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -413,7 +413,7 @@ class JsonRpcStandardTest {
         String batch = Collections.nCopies(100, "{\"jsonrpc\": \"2.0\", \"method\": \"update\", \"id\": 1}")
                 .toString();
         Caller remote = Caller.overHttp(
-                ResourceScope.publicHost(Origin.named("far")),
+                Origin.named("far").publicScope(),
                 Rights.DEVELOPER,
                 new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0));
 

@@ -2,11 +2,11 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.limits.TestClocks;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

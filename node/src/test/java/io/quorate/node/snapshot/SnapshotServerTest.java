@@ -15,6 +15,10 @@ import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.WorkClocks;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
@@ -65,6 +69,7 @@ class SnapshotServerTest {
     private final Network network = new Network() {
         @Override
         public void send(PeerId peer, Message message) {
+            nanos += nanosPerAnswer;
             sent.add(SnapshotContent.decode(((SnapshotMessage) message).content()));
         }
 
@@ -83,8 +88,8 @@ class SnapshotServerTest {
     private SnapshotServer server;
     private BlockId parent = Subject.NO_BLOCK;
     private long height;
-    private long cpuNanos;
-    private long cpuNanosAnAnswer;
+    private long nanos;
+    private long nanosPerAnswer;
 
     @BeforeEach
     void open() {
@@ -93,10 +98,14 @@ class SnapshotServerTest {
                 store,
                 new ChainSnapshots(),
                 network,
-                peer -> peer.text().startsWith(PEER.text()),
-                () -> cpuNanos += cpuNanosAnAnswer);
+                new PeerLimits(
+                        new LimitTree(WorkClocks.of(() -> nanos)),
+                        peer -> (peer.text().startsWith(PEER.text())
+                                        ? ResourceScope.validatorOf("bob")
+                                        : ResourceScope.publicHost("network", "host"))
+                                .connection(peer.text())));
         store.onCommit(commit -> policy.take().ifPresent(head -> server.add(head, store.sortedState())));
-        server.step(new Input.Connected(PEER, Optional.empty()));
+
         commit(0, true);
     }
 
@@ -169,6 +178,7 @@ class SnapshotServerTest {
 
     private void pass(int seconds) {
         for (int tick = 0; tick < 4 * seconds; tick++) {
+            nanos += TimeUnit.MILLISECONDS.toNanos(250);
             server.step(new Input.Fired(new Timer.Tick()));
         }
     }
@@ -225,11 +235,14 @@ class SnapshotServerTest {
 
     @Test
     void aShortAnswerThatTookLongUsesUpTheQuota() {
-        cpuNanosAnAnswer = TimeUnit.MILLISECONDS.toNanos(100);
+        nanosPerAnswer = TimeUnit.SECONDS.toNanos(1);
         send(PEER, QUERY);
         send(PEER, QUERY);
 
         assertThat(sent).hasSize(1);
+
+        pass(3);
+        assertThat(sent).as("the second request has waited").hasSize(2);
     }
 
     @Test
@@ -284,18 +297,14 @@ class SnapshotServerTest {
         }
     }
 
-    /** A node reports connections at its next tick, so requests can come first. */
     @Test
     void newNodeKeysDoNotRenewTheQuotaOfAValidator() {
-        cpuNanosAnAnswer = TimeUnit.MILLISECONDS.toNanos(100);
+        nanosPerAnswer = TimeUnit.SECONDS.toNanos(1);
         for (int key = 0; key < 10; key++) {
             PeerId peer = new PeerId(PEER.text() + key);
             send(peer, QUERY);
-            server.step(new Input.Connected(
-                    peer, Optional.of(genesis.validators().validators().get(0).key())));
-            send(peer, QUERY);
         }
 
-        assertThat(sent).as("its own quota, and that of all untrusted peers").hasSize(2);
+        assertThat(sent).hasSize(1);
     }
 }

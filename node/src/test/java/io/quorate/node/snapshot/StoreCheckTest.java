@@ -13,6 +13,7 @@ import io.quorate.modules.Ledger;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
@@ -86,7 +87,8 @@ class StoreCheckTest {
                 usual.rpc(),
                 usual.metrics(),
                 usual.log(),
-                usual.memory());
+                usual.memory(),
+                NodeSize.DEFAULT_UPLINK_MEGABITS);
         try (ClusterNode node = new ClusterNode(config)) {
             for (int i = 0; i < TRANSACTIONS; i++) {
                 node.write("key" + i, "value").get(1, TimeUnit.MINUTES);

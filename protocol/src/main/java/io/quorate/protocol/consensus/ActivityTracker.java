@@ -4,6 +4,7 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import java.util.Optional;
 
 /**
  * Tracks the view in which each validator was last heard from. A leader that is down would otherwise cost a full
@@ -24,13 +25,29 @@ final class ActivityTracker {
      */
     private final long[] lastVerified;
 
-    /** The first view since which this replica has followed the chain without a gap. */
-    private View since = View.ZERO.next();
+    /** The first view since which this replica has followed the chain without a gap. Views of earlier epochs are 0 or less. */
+    private long since = 1;
 
     ActivityTracker(ValidatorSet set) {
         this.set = set;
         this.lastView = new long[set.size()];
         this.lastVerified = new long[set.size()];
+    }
+
+    /** Returns the tracker of the next epoch, whose view 1 takes the place of view {@code last}. A new key counts as just heard. */
+    ActivityTracker inNextEpoch(ValidatorSet nextSet, View last) {
+        ActivityTracker next = new ActivityTracker(nextSet);
+        long shift = last.number() - 1;
+        next.since = since - shift;
+        for (ValidatorIndex index : nextSet.indexes()) {
+            Optional<ValidatorIndex> before = set.indexOf(nextSet.get(index).key());
+            if (before.isPresent()) {
+                next.lastView[index.number()] = lastView[before.get().number()] - shift;
+                next.lastVerified[index.number()] =
+                        Math.min(0, lastVerified[before.get().number()] - shift);
+            }
+        }
+        return next;
     }
 
     void recordActivity(ValidatorIndex validator, View current) {
@@ -61,7 +78,7 @@ final class ActivityTracker {
 
     /** Restarts the count at a view. This replica was absent before it, so it cannot tell who was silent then. */
     void trackFrom(View view) {
-        since = view;
+        since = view.number();
     }
 
     /**
@@ -70,7 +87,7 @@ final class ActivityTracker {
      */
     boolean isSilent(ValidatorIndex leader, View current) {
         long from = current.number() - ConsensusConfig.SKIP_AFTER_VIEWS;
-        if (from < since.number() || lastView[leader.number()] >= from) {
+        if (from < since || lastView[leader.number()] >= from) {
             return false;
         }
         Signers active = Signers.none(set.size());

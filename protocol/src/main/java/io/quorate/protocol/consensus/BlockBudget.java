@@ -31,11 +31,15 @@ final class BlockBudget {
 
     private static final int MAX_QUARTERINGS = 3;
 
+    /** An eighth of the work that a block may take (ledger.md, Work). */
+    private static final long MIN_WORK = 25_000_000;
+
     private final BlockLimits limits;
     private final Duration slowThreshold;
     private final Duration fastThreshold;
     private int share = INITIAL_SHARE;
     private int divisor = 1;
+    private long workPerSource = MIN_WORK;
     private Optional<Proposed> awaited = Optional.empty();
 
     /** Why a block has no more transactions. */
@@ -69,7 +73,7 @@ final class BlockBudget {
      *
      * @param reduced whether the block had only a part of the budget, so that its success says nothing about the whole
      */
-    private record Proposed(Round round, BlockTime at, StopReason end, boolean reduced) {}
+    private record Proposed(Round round, BlockTime at, StopReason end, boolean reduced, long work) {}
 
     BlockBudget(Duration delta, BlockLimits limits) {
         this.limits = limits;
@@ -110,9 +114,17 @@ final class BlockBudget {
         return scale(limits.bytes());
     }
 
+    /**
+     * Returns the work after which a block takes no more transactions of a source. A few short transactions can take all the
+     * work of a block, so this follows the work that blocks have really taken, and not their size.
+     */
+    long workPerSource() {
+        return workPerSource;
+    }
+
     /** Records that this replica has proposed a block, so that the time until its certificate can be measured. */
-    void proposed(Round round, BlockTime now, StopReason end) {
-        awaited = Optional.of(new Proposed(round, now, end, divisor > 1));
+    void proposed(Round round, BlockTime now, StopReason end, long work) {
+        awaited = Optional.of(new Proposed(round, now, end, divisor > 1, work));
     }
 
     /** Adapts the budget if the certificate ends the view of this replica's last block. */
@@ -122,11 +134,17 @@ final class BlockBudget {
             return;
         }
         awaited = Optional.empty();
+        long elapsedMillis = now.millis() - own.get().at().millis();
+        boolean slow = certificate.kind() == VoteKind.NULLIFY || elapsedMillis > slowThreshold.toMillis();
+        if (slow) {
+            workPerSource = Math.max(MIN_WORK, Math.min(workPerSource, own.get().work()) / 2);
+        } else if (elapsedMillis <= fastThreshold.toMillis()) {
+            workPerSource = Math.max(workPerSource, own.get().work() * 3 / 2);
+        }
         if (own.get().end() == StopReason.NONE_PENDING) {
             return; // says nothing about larger blocks, and a smaller one was not possible
         }
-        long elapsedMillis = now.millis() - own.get().at().millis();
-        if (certificate.kind() == VoteKind.NULLIFY || elapsedMillis > slowThreshold.toMillis()) {
+        if (slow) {
             share = Math.max(MIN_SHARE, share / 2);
         } else if (elapsedMillis <= fastThreshold.toMillis()
                 && own.get().end() == StopReason.BUDGET

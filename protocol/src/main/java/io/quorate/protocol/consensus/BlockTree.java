@@ -63,6 +63,7 @@ final class BlockTree {
     private final Set<Node> executed = new LinkedHashSet<>();
 
     private Block head;
+    private long headWork;
     private long lookups;
     /** The estimated memory of all execution results. */
     private long resultBytes;
@@ -107,6 +108,7 @@ final class BlockTree {
         private final long footprint;
         private Reason reason = Reason.NONE;
         private boolean journaled;
+        private long work;
         private Optional<Result> result = Optional.empty();
         /**
          * The nearest ancestor that is not known to be in the tree, which at first is the parent. It spares later calls
@@ -423,6 +425,15 @@ final class BlockTree {
         return Optional.ofNullable(nodes.get(id)).map(node -> node.checked);
     }
 
+    /** Returns the work that executing a held block has taken here; 0 if this process has not executed it. */
+    long executionWork(BlockId id) {
+        Node node = nodes.get(id);
+        if (node == null) {
+            return id.equals(head.id()) ? headWork : 0;
+        }
+        return node.work;
+    }
+
     /** Returns the blocks that are also in the journal, in order of arrival. */
     List<Block> journaled() {
         return scan(nodes.values()).stream()
@@ -515,7 +526,7 @@ final class BlockTree {
                 throw new IllegalStateException("block " + block + " is on the path but not in the tree");
             }
             Block below = parent;
-            result = node.result.orElseGet(() -> run(node.checked, below, rules));
+            result = node.result.orElseGet(() -> run(node, below, rules));
             if (node.result.isEmpty()) {
                 keep(node, Optional.of(result));
             }
@@ -530,7 +541,8 @@ final class BlockTree {
         return result;
     }
 
-    private Result run(CheckedBlock checked, Block parent, BlockRules rules) {
+    private Result run(Node node, Block parent, BlockRules rules) {
+        CheckedBlock checked = node.checked;
         Block block = checked.block();
         Optional<Rejection> problem = rules.problem(parent.header(), block.header());
         if (problem.isPresent()) {
@@ -544,9 +556,12 @@ final class BlockTree {
         Application.Outcome outcome =
                 application.execute(stateAfter(parent.id()), rules.context(block.header()), block.transactions());
         if (outcome instanceof Application.Outcome.Invalid invalid) {
+            // The execution may have failed at its very end.
+            node.work = Allowance.MAX_EXECUTION_WORK;
             return new Result.Invalid(invalid.rejection());
         }
         Execution execution = (Execution) outcome;
+        node.work = execution.work();
         return rules.mismatch(block.header(), execution)
                 .<Result>map(Result.Invalid::new)
                 .orElseGet(() -> new Result.Valid(execution));
@@ -554,9 +569,9 @@ final class BlockTree {
 
     /** Adds a block that this replica built itself, with its result, so that it is not executed again. */
     void addExecuted(Block block, Execution execution) {
-        keep(
-                lookup(block.id()).orElseGet(() -> put(new Node(CheckedBlock.good(block)), false)),
-                Optional.of(new Result.Valid(execution)));
+        Node node = lookup(block.id()).orElseGet(() -> put(new Node(CheckedBlock.good(block)), false));
+        node.work = execution.work();
+        keep(node, Optional.of(new Result.Valid(execution)));
         boundResults(block.id());
     }
 
@@ -609,6 +624,7 @@ final class BlockTree {
 
     /** Makes a child of the head the new head, and drops all blocks that do not descend from it. */
     void advance(Block next) {
+        headWork = executionWork(next.id());
         head = next;
         long height = next.height().number();
         Deque<Node> obsolete = new ArrayDeque<>(level(height));

@@ -20,6 +20,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -62,6 +63,7 @@ public final class Consensus {
     private final EquivocationDetector equivocations;
     private final ProposalAssembler proposals;
     private final EpochProofs proofs;
+    private final WastedExecutions wasted = new WastedExecutions();
 
     private EpochState epoch;
     private ActivityTracker activity;
@@ -76,9 +78,6 @@ public final class Consensus {
      * so they are not repeated without cause.
      */
     private boolean dirty = true;
-
-    /** The time of this replica's last proposal, if that was an empty block. */
-    private Optional<BlockTime> emptyAt = Optional.empty();
 
     /** The last round in which this replica could not propose. It keeps the failure from being reported twice. */
     private Round impossibleIn = Round.GENESIS;
@@ -116,7 +115,7 @@ public final class Consensus {
         EpochRules rules = effects.rules();
         this.proposer = new Proposer(config, tree, application, effects, rules.parameters());
         this.pacemaker = new Pacemaker(rules.parameters(), effects);
-        this.finalizer = new Finalizer(config, tree, effects, pacemaker.emptyBlocks());
+        this.finalizer = new Finalizer(config, tree, effects, pacemaker.passes());
         this.equivocations = new EquivocationDetector(effects);
         this.proposals = new ProposalAssembler(tree, effects, equivocations);
         this.epoch = new EpochState(start, rules, keys.apply(start.set()));
@@ -261,7 +260,7 @@ public final class Consensus {
             // The view has timed out, but nobody has voted to nullify it. The others were probably waiting to sign as
             // well, so the view gets its full time again.
             current.restartTimers();
-            pacemaker.begin(epoch.round(), epoch.leads(epoch.current()), highestFinalization(), now);
+            pacemaker.begin(epoch, highestFinalization(), parentWork(), now);
         }
         for (ViewState state : List.copyOf(epoch.undecided())) {
             state.certificate(VoteKind.NOTARIZE).ifPresent(notarization -> castFinalize(state, notarization));
@@ -401,22 +400,30 @@ public final class Consensus {
         progress();
     }
 
-    /** Returns whether {@link #onPending} would have any effect in this view. */
+    /** Returns whether {@link #onTransactions} would have any effect in this view. */
     public boolean reactsToPending() {
-        return !pacemaker.areTimersStarted() || (epoch.leads(epoch.current()) && !pacemaker.isUrgent());
+        return !pacemaker.areTimersStarted()
+                || (epoch.leads(epoch.current()) && epoch.view(epoch.current()).canSend(VoteKind.NOTARIZE));
     }
 
     /**
-     * Returns whether the timers of this view were started early because a transaction is pending. The leader must then
+     * Returns whether the timers of this view were started early, and there is no proposal yet. The leader must then
      * be told, or it would still wait when they expire.
      */
     public boolean awaitsProposal() {
-        return pacemaker.areTimersStarted();
+        return pacemaker.areTimersStarted() && !epoch.view(epoch.current()).proposalSeen();
     }
 
-    /** Starts the timers of the view early, because a transaction has become pending. */
-    public void onPending() {
-        startTimers();
+    /**
+     * Handles new transactions, which this replica proposes if it leads.
+     *
+     * @param pending whether one of them starts the timers of the view (consensus.md, Idle)
+     */
+    public void onTransactions(boolean pending) {
+        if (pending) {
+            startTimers();
+        }
+        dirty |= epoch.leads(epoch.current());
         progress();
     }
 
@@ -425,9 +432,10 @@ public final class Consensus {
      * round may not have begun here.
      */
     public void onForwarded(ValidatorIndex validator, Round round) {
-        pacemaker.onForwarded(validator, round);
+        pacemaker.passes().add(epoch.set().get(validator).key(), round);
         if (round.equals(epoch.round()) && epoch.leads(epoch.current())) {
-            onAwaited();
+            pacemaker.scheduleGraceEnd(now);
+            dirty |= pacemaker.isUrgent();
             progress();
         }
     }
@@ -479,6 +487,17 @@ public final class Consensus {
         public void onIdle() {
             pacemaker.onIntervalOver();
             dirty = true;
+        }
+
+        @Override
+        public void onGrace() {
+            pacemaker.onGraceOver();
+            dirty = true;
+            // consensus.md, Idle: a notarized block that is still not final may need a descendant to become so.
+            if (!pacemaker.areTimersStarted() && hasTransactionsInFlight()) {
+                effects.pass(epoch.round(), epoch.leader(epoch.current()));
+                startTimers();
+            }
         }
 
         @Override
@@ -537,6 +556,22 @@ public final class Consensus {
                 again |= dirty;
             }
         }
+        if (isActive() && pacemaker.lacksParent()) {
+            parentWork().ifPresent(work -> pacemaker.onParent(work, now));
+        }
+    }
+
+    /** Returns the work of the view that the entry certificate has ended; empty if its block or an ancestor is missing. */
+    private Optional<Allowance.Work> parentWork() {
+        if (entry.isPresent() && entry.get().kind() == VoteKind.NULLIFY) {
+            return Optional.of(new Allowance.Work(epoch.leader(entry.get().view()), Allowance.MAX_EXECUTION_WORK));
+        }
+        BlockId id =
+                entry.isPresent() ? entry.get().subject().block() : tree.head().id();
+        if (tree.path(id).missing().isPresent()) {
+            return Optional.empty();
+        }
+        return tree.get(id).map(parent -> Allowance.Work.of(parent.header(), tree.executionWork(id)));
     }
 
     /**
@@ -556,7 +591,7 @@ public final class Consensus {
 
     private void begin(EpochStart next, Optional<Certificate> by) {
         // consensus.md, Epochs: the views, the leaders and the votes of an epoch mean nothing in the next, so all state
-        // but the block tree is replaced.
+        // but the block tree and the activity of the validators is replaced.
         CoreInvariant.EPOCH_FOLLOWS_LAST_BLOCK.require(
                 next.epoch().equals(epoch.epoch().next())
                         && next.block().equals(tree.head().id()),
@@ -565,12 +600,14 @@ public final class Consensus {
         finalizer.clear();
         epoch.end();
         equivocations.ended(epoch);
+        activity = activity.inNextEpoch(next.set(), epoch.current());
         epoch = new EpochState(next, effects.rules(), keys.apply(next.set()));
         proofs.begin(epoch);
         tree.beginEpoch();
-        activity = new ActivityTracker(next.set());
+        wasted.retain(next.set());
+
         punctuality = new LeaderPunctuality(next.set());
-        pacemaker.beginEpoch(next.epoch(), epoch.parameters());
+        pacemaker.beginEpoch(next.set(), epoch.parameters());
         proposer.beginEpoch(epoch.parameters());
         // consensus.md, Persist before send: the journal may already hold votes of this epoch, if the signing history
         // was imported without the blocks. They are sent again like any stored vote.
@@ -602,7 +639,10 @@ public final class Consensus {
             effects.requestBlock(needs.block(), Optional.empty());
         } else if (plan instanceof Proposer.Plan.Propose propose) {
             Block block = propose.block();
-            emptyAt = block.transactions().isEmpty() ? Optional.of(now) : Optional.empty();
+            if (block.transactions().isEmpty()) {
+                pacemaker.onEmptyProposal();
+            }
+
             Subject subject = Subject.notarize(epoch.round(), propose.parentView(), block.id());
             requireMayCast(state, subject);
             tree.journal(block.id());
@@ -626,7 +666,7 @@ public final class Consensus {
      */
     private boolean tryNotarize() {
         ViewState state = epoch.view(epoch.current());
-        if (state.proposal().isEmpty() || !Voter.mayNotarize(epoch, state)) {
+        if (state.proposal().isEmpty() || !Voter.mayNotarize(epoch, state) || awaitsAnotherVote(state)) {
             return false;
         }
         Proposal proposal = state.proposal().get();
@@ -652,9 +692,39 @@ public final class Consensus {
         } else if (validation instanceof Voter.Validation.NeedsBlock needs) {
             effects.requestBlock(needs.block(), leader);
         } else if (validation instanceof Voter.Validation.Early early) {
-            pacemaker.scheduleRecheck(epoch.round(), early.delay());
+            pacemaker.scheduleRecheck(early.delay());
         }
         return false;
+    }
+
+    private PublicKey leaderKey(ViewState state) {
+        return epoch.set().get(epoch.leader(state.view())).key();
+    }
+
+    /** Returns the validators other than the leader that have voted for the proposal of a view. */
+    private Signers supporters(ViewState state) {
+        Vote leaders = state.proposal().orElseThrow().vote();
+        return state.tally()
+                .voters(leaders.subject())
+                .without(Signers.none(epoch.set().size()).with(leaders.validator()));
+    }
+
+    private boolean awaitsAnotherVote(ViewState state) {
+        return wasted.needsAnotherVote(leaderKey(state))
+                && !state.proposal().orElseThrow().block().transactions().isEmpty()
+                && supporters(state).count() == 0;
+    }
+
+    /** Returns the work spent on the proposal of a view that has ended, if so few have voted for it that the others could go on. */
+    private long wastedWork(ViewState state) {
+        if (state.proposal().isEmpty() || state.blockCertificate().isPresent() || includesHonest(supporters(state))) {
+            return 0;
+        }
+        return tree.executionWork(state.proposal().get().block().id());
+    }
+
+    private boolean includesHonest(Signers validators) {
+        return epoch.set().powerOf(validators).compareTo(epoch.set().total().toleratedByzantine()) > 0;
     }
 
     /** Gives up the current view if there is a reason to. Returns whether it has voted to nullify. */
@@ -748,19 +818,28 @@ public final class Consensus {
         equivocations.onCounted(epoch, state, vote, found);
         effects.counted(vote);
         dirty |= proposals.adopt(epoch, state);
+        dirty |= subject.round().equals(epoch.round()) && wasted.needsAnotherVote(leaderKey(state));
         if (outcome instanceof VoteTally.Outcome.Certified certified) {
             equivocations.onCertified(epoch, state, certified.certificate());
             record(certified.certificate());
         } else if (subject.kind() == VoteKind.NOTARIZE
                 && !subject.view().isBefore(epoch.current())
                 && !subject.view().isAfter(epoch.current().next())
-                && !tree.holds(subject.block())) {
+                && !tree.holds(subject.block())
+                && isProposed(state, subject)
+                && !effects.isFinal(subject.block())) {
             // consensus.md, Fetch: a notarize vote for a missing block shows that the proposal may not reach this
             // replica, so the block is requested. Later views do not count, or one validator could have blocks
             // downloaded for the whole window.
             effects.requestBlock(subject.block(), Optional.of(vote.validator()));
         }
         return true;
+    }
+
+    /** Returns whether the leader has proposed a block: its own vote shows that, and so does the vote of an honest validator. */
+    private boolean isProposed(ViewState state, Subject subject) {
+        Signers voters = state.tally().voters(subject);
+        return voters.contains(epoch.leader(state.view())) || includesHonest(voters);
     }
 
     /**
@@ -823,6 +902,11 @@ public final class Consensus {
         if (view.number() - epoch.current().number() > ConsensusConfig.SKIP_AFTER_VIEWS) {
             activity.trackFrom(view);
         }
+        if (started) {
+            epoch.known(epoch.current())
+                    .filter(state -> state.view().isAfter(View.ZERO))
+                    .ifPresent(state -> wasted.turnEnded(leaderKey(state), wastedWork(state)));
+        }
         epoch.enter(view);
         epoch.view(view)
                 .proposal()
@@ -838,28 +922,26 @@ public final class Consensus {
     private void announce() {
         Round round = epoch.round();
         dirty = true;
-        pacemaker.begin(round, epoch.leads(round.view()), highestFinalization(), now);
+        pacemaker.begin(epoch, highestFinalization(), parentWork(), now);
         if (epoch.view(round.view()).sent(VoteKind.NULLIFY)) {
             pacemaker.scheduleResend(round);
         }
-        // If this replica has just proposed an empty block although transactions are pending, they cannot go into the
-        // next block either. Starting the timers would then make a validator that is a quorum by itself propose empty
-        // blocks without end.
-        if (effects.enter(round, epoch.leader(round.view()), entry, inFlight())
-                && emptyAt.filter(now::equals).isEmpty()) {
+        if (effects.enter(round, epoch.leader(round.view()), entry, inFlight(), now)) {
             startTimers();
+        } else if (hasTransactionsInFlight()) {
+            pacemaker.scheduleGraceEnd(now);
         }
     }
 
     /**
      * Starts the timers of the view early, because a transaction is pending. Other validators do the same, so a leader
-     * must now propose even if the transaction has expired since. The exception is a chain whose empty blocks come too
-     * fast.
+     * must now propose even if the transaction has expired since.
      */
     private void startTimers() {
-        pacemaker.startTimers(epoch.round(), now);
+        pacemaker.startTimers(now);
         if (epoch.leads(epoch.current())) {
-            onAwaited();
+            pacemaker.scheduleGraceEnd(now);
+            dirty = true;
         }
     }
 
@@ -872,9 +954,8 @@ public final class Consensus {
                 .orElse(epoch.finalized());
     }
 
-    private void onAwaited() {
-        pacemaker.onAwaited();
-        dirty = true;
+    private boolean hasTransactionsInFlight() {
+        return inFlight().stream().anyMatch(block -> !block.transactions().isEmpty());
     }
 
     private void repeat() {

@@ -100,10 +100,16 @@ public interface Effects {
     /**
      * Reports that a view was entered, and tells its leader about pending transactions. Returns whether there are any.
      */
-    boolean enter(Round round, ValidatorIndex leader, Optional<Certificate> by, List<Block> inFlight);
+    boolean enter(Round round, ValidatorIndex leader, Optional<Certificate> by, List<Block> inFlight, BlockTime now);
+
+    /** Tells the leader of a round that this replica has started its timers. */
+    void pass(Round round, ValidatorIndex leader);
 
     /** Returns the pending transactions in the order in which a block should take them. */
     Iterable<Transaction> pending();
+
+    /** Removes transactions from the mempool, because this replica's block could hold none of them. */
+    void dropPending(List<Transaction> transactions);
 
     /** Reports evidence of misbehaviour, which may be known already. */
     void reportEvidence(Evidence evidence);

@@ -36,7 +36,8 @@ final class Finalizer {
     private final ConsensusConfig config;
     private final BlockTree tree;
     private final Effects effects;
-    private final EmptyBlockRate emptyBlocks;
+    private final Passes passes;
+
     /**
      * The finalizations that are not applied yet, by view. None may be dropped: the state of its view holds it too, so
      * a copy that arrived later would be ignored as known.
@@ -50,11 +51,11 @@ final class Finalizer {
     /** Whether the next step continues this one. */
     private boolean continues;
 
-    Finalizer(ConsensusConfig config, BlockTree tree, Effects effects, EmptyBlockRate emptyBlocks) {
+    Finalizer(ConsensusConfig config, BlockTree tree, Effects effects, Passes passes) {
+        this.passes = passes;
         this.config = config;
         this.tree = tree;
         this.effects = effects;
-        this.emptyBlocks = emptyBlocks;
     }
 
     /** Resets the work, because a new step of the replica begins. */
@@ -175,8 +176,10 @@ final class Finalizer {
             next = epoch.isLast(block.header()) ? Optional.of(start(block, execution)) : Optional.empty();
             tree.requireChildOfHead(block);
             effects.commit(block, execution, ownCertificate(epoch, certificate, block), next);
-            emptyBlocks.finalized(
-                    tree.head().header(), block.header(), epoch.parameters().blockInterval());
+
+            if (!block.transactions().isEmpty()) {
+                passes.refill();
+            }
             tree.advance(block);
             work += BLOCK_WORK
                     + Math.max(

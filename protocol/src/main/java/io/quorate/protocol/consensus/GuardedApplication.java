@@ -35,8 +35,9 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
-    public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
-        return executed(() -> application.propose(parent, context, transactions));
+    public Outcome propose(
+            MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
+        return executed(() -> application.propose(parent, context, transactions, workPerSource));
     }
 
     private static Outcome executed(Supplier<Outcome> execution) {

@@ -2,37 +2,37 @@ package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import java.time.Duration;
-import java.util.TreeMap;
+import java.util.Optional;
 
 /**
  * Runs the timers of the current view, and decides whether its leader proposes an empty block instead of waiting. {@link
  * Voter} decides whether to give up a view whose time is over.
  */
 final class Pacemaker {
-
     private final LatencyTracker latency;
     private final Effects effects;
-    private final EmptyBlockRate emptyBlocks = new EmptyBlockRate();
-    /**
-     * For each validator, the round of its latest pass, by which it told this replica that transactions are pending.
-     */
-    private final TreeMap<ValidatorIndex, Round> forwarded = new TreeMap<>();
+    private final Passes passes = new Passes();
+    private final Allowance allowance = new Allowance();
 
     private Duration blockInterval;
     private TimeoutPolicy policy;
     private TimeoutPolicy.Timeouts timeouts;
-    /**
-     * Whether this replica leads the view and knows of pending transactions. Other validators may then have started
-     * their timers.
-     */
-    private boolean awaited;
+    private Round round = Round.GENESIS;
+    private BlockTime enteredAt = BlockTime.EPOCH;
+    /** The time from which the timers count. */
+    private BlockTime startAt = BlockTime.EPOCH;
 
+    private ValidatorIndex leader = new ValidatorIndex(0);
+    private boolean lacksParent;
+
+    private boolean graceArmed;
+    private boolean graceOver;
     private boolean intervalOver;
     private boolean timersStarted;
     private boolean recheckArmed;
@@ -46,37 +46,69 @@ final class Pacemaker {
     }
 
     /**
-     * Arms the timers of the current view, also after a restart. The argument {@code finalized} is the view of the
-     * highest known finalization.
+     * Arms the timers of the current view, also after a restart.
+     *
+     * @param finalized the view of the highest known finalization
+     * @param work the work of the previous view; empty if its block or an ancestor is missing
      */
-    void begin(Round round, boolean leads, View finalized, BlockTime now) {
+    void begin(EpochState epoch, View finalized, Optional<Allowance.Work> work, BlockTime now) {
+        round = epoch.round();
+        leader = epoch.leader(round.view());
+        enteredAt = now;
+        lacksParent = work.isEmpty();
+        work.ifPresent(known -> allowance.add(known, policy.delta(), now));
         // consensus.md, Timers and Idle: a leader without transactions waits for one block interval, so both timeouts
         // begin only after it.
+        startAt = now.plus(blockInterval);
         timeouts = new TimeoutPolicy(latency.delta()).timeouts(round.view(), finalized);
-        latency.begin(round.view(), timeouts, now.plus(blockInterval));
+        latency.begin(round.view(), timeouts, startAt);
         timersStarted = false;
         recheckArmed = false;
-        effects.arm(new Timer.Leader(round), blockInterval.plus(timeouts.leader()));
-        effects.arm(new Timer.ViewEnd(round), blockInterval.plus(timeouts.view()));
         intervalOver = false;
-        awaited = leads && forwarded.containsValue(round);
-        if (leads) {
+        graceArmed = false;
+        graceOver = false;
+        armTimeouts(now);
+        if (epoch.leads(round.view())) {
             effects.arm(new Timer.Idle(round), blockInterval);
+            if (passes.isAwaited(round)) {
+                scheduleGraceEnd(now);
+            }
         }
     }
 
-    /**
-     * Starts the timers of the view now instead of after the block interval, because a transaction is pending. While
-     * empty blocks come too fast, the leader is allowed to wait, so the timers then stay as they are.
-     */
-    void startTimers(Round round, BlockTime now) {
-        boolean start = !timersStarted && emptyBlocks.allowsEarlyTimers();
-        timersStarted = true;
-        if (start) {
+    /** Of several timers of one kind and round the earliest counts, so arming them again can only shorten the view. */
+    private void armTimeouts(BlockTime now) {
+        BlockTime from = BlockTime.max(
+                startAt, lacksParent ? enteredAt.plus(Allowance.max(policy.delta())) : allowance.endFor(leader));
+        armAt(new Timer.Leader(round), from, timeouts.leader(), now);
+        armAt(new Timer.ViewEnd(round), from, timeouts.view(), now);
+    }
+
+    private void armAt(Timer timer, BlockTime from, Duration length, BlockTime now) {
+        Duration left = length.plusMillis(from.millis() - now.millis());
+        effects.arm(timer, left.isNegative() ? Duration.ZERO : left);
+    }
+
+    /** Starts the timers of the view now instead of after the block interval, because a transaction is pending. */
+    void startTimers(BlockTime now) {
+        if (!timersStarted) {
+            timersStarted = true;
+            startAt = startAt.isAfter(now) ? now : startAt;
             latency.startEarly(round.view(), now);
-            effects.arm(new Timer.Leader(round), timeouts.leader());
-            effects.arm(new Timer.ViewEnd(round), timeouts.view());
+            armTimeouts(now);
         }
+    }
+
+    /** Returns whether the timers still allow for the largest block, because the block that the view was entered on is missing. */
+    boolean lacksParent() {
+        return lacksParent;
+    }
+
+    /** Shortens the timers, because that block has arrived. */
+    void onParent(Allowance.Work work, BlockTime now) {
+        lacksParent = false;
+        allowance.add(work, policy.delta(), now);
+        armTimeouts(now);
     }
 
     /** Returns the measure of message latency on which the timeouts are based. */
@@ -84,21 +116,16 @@ final class Pacemaker {
         return latency;
     }
 
-    /** Records a validator's pass for a round, which may not have begun here. */
-    void onForwarded(ValidatorIndex validator, Round round) {
-        // consensus.md, Idle: the sender may enter the view before its leader does, so the pass is kept until then.
-        forwarded.merge(validator, round, (a, b) -> a.isAfter(b) ? a : b);
+    /** Returns the passes, which must be refilled for each final block with transactions. */
+    Passes passes() {
+        return passes;
     }
 
-    /**
-     * Adopts the parameters of a new epoch. Only passes for its first view are kept, because validator indexes may have
-     * changed.
-     */
-    void beginEpoch(Epoch epoch, Parameters parameters) {
+    /** Adopts the validators and the parameters of a new epoch. */
+    void beginEpoch(ValidatorSet set, Parameters parameters) {
         blockInterval = parameters.blockInterval();
         policy = new TimeoutPolicy(parameters.delta());
-        Round first = new Round(epoch, View.ZERO.next());
-        forwarded.values().removeIf(round -> !round.equals(first));
+        passes.retain(set);
         latency.beginEpoch(parameters.delta());
     }
 
@@ -113,12 +140,28 @@ final class Pacemaker {
 
     /** Returns whether the leader should propose even an empty block. */
     boolean isUrgent() {
-        return intervalOver || (awaited && emptyBlocks.allowsEarlyBlock());
+        return intervalOver || (graceOver && (timersStarted || passes.isAwaited(round)));
     }
 
-    /** Records that this leader has learned of pending transactions, here or at another validator. */
-    void onAwaited() {
-        awaited = true;
+    /** Records that this leader has proposed an empty block. */
+    void onEmptyProposal() {
+        if (intervalOver) {
+            passes.refill();
+        } else if (!timersStarted) {
+            passes.charge(round);
+        }
+    }
+
+    /** Arms the timer that ends the grace period of the view. Most views of an idle chain do not need it. */
+    void scheduleGraceEnd(BlockTime now) {
+        if (!graceArmed) {
+            graceArmed = true;
+            armAt(new Timer.Grace(round), enteredAt.isAfter(now) ? now : enteredAt, policy.grace(), now);
+        }
+    }
+
+    void onGraceOver() {
+        graceOver = true;
     }
 
     /** Records that this leader has waited for the whole block interval. */
@@ -126,16 +169,8 @@ final class Pacemaker {
         intervalOver = true;
     }
 
-    /** Returns the measure of empty blocks, which must be told of each final block. */
-    EmptyBlockRate emptyBlocks() {
-        return emptyBlocks;
-    }
-
-    /**
-     * Schedules another check of a proposal whose block time is ahead of the clock. Only one such timer is armed at a
-     * time.
-     */
-    void scheduleRecheck(Round round, Duration delay) {
+    /** Schedules another check of a proposal whose block time is ahead of the clock. Only one such timer is armed at a time. */
+    void scheduleRecheck(Duration delay) {
         if (!recheckArmed) {
             recheckArmed = true;
             effects.arm(new Timer.Recheck(round), delay);
@@ -146,8 +181,8 @@ final class Pacemaker {
         recheckArmed = false;
     }
 
-    /** Schedules the retransmission of this round's messages. */
-    void scheduleResend(Round round) {
-        effects.arm(new Timer.Repeat(round), policy.retry());
+    /** Schedules the retransmission of a round's messages. */
+    void scheduleResend(Round of) {
+        effects.arm(new Timer.Repeat(of), policy.retry());
     }
 }

@@ -162,7 +162,7 @@ final class Proposer {
                 epoch.set(),
                 epoch.leader(epoch.current()),
                 epoch.isLastAt(time));
-        Application.Outcome outcome = application.propose(state, context, chosen);
+        Application.Outcome outcome = application.propose(state, context, chosen, budget.workPerSource());
         while (outcome instanceof Application.Outcome.Invalid invalid) {
             // This is an internal failure, because transactions that the application rejects were not chosen.
             String reason = invalid.rejection().message();
@@ -175,18 +175,22 @@ final class Proposer {
             // One transaction that cannot be executed must neither stop the chain nor displace the others. So the first
             // half is tried again and again, until it can be executed or only the culprit is left.
             chosen = List.copyOf(chosen.subList(0, chosen.size() / 2));
-            outcome = application.propose(state, context, chosen);
+            outcome = application.propose(state, context, chosen, budget.workPerSource());
         }
         Execution execution = (Execution) outcome;
         List<Transaction> included = execution.included(chosen);
         BlockBudget.StopReason end = BlockBudget.StopReason.of(chosen, included, choice.full());
+        if (included.isEmpty() && !chosen.isEmpty()) {
+            // consensus.md, Mempool: nobody can pay for them. They would cause empty blocks until they expire.
+            effects.dropPending(chosen);
+        }
         chosen = included;
         if (chosen.isEmpty() && !urgent) {
             return new Plan.Idle();
         }
         Block block = Block.of(header(epoch, parent, context, chosen, execution), chosen);
         tree.addExecuted(block, execution);
-        budget.proposed(epoch.round(), now, end);
+        budget.proposed(epoch.round(), now, end, execution.work());
         awaited = Optional.of(new Built(epoch.round(), block.transactions()));
         return new Plan.Propose(block, parentView);
     }

@@ -62,6 +62,11 @@ public record TimeoutPolicy(Duration delta) {
         return Math.max(0, entered.number() - finalized.number() - GRACE_VIEWS);
     }
 
+    /** Returns how long a leader without transactions waits for one, although others have started their timers: Delta/2. */
+    Duration grace() {
+        return delta.dividedBy(2);
+    }
+
     /** Returns the interval at which a replica repeats its messages in a view: Delta. */
     public Duration retry() {
         return delta;

@@ -1,12 +1,10 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.ingress.CheckedBlock;
-import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.BlockVerifier;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
@@ -24,31 +22,22 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Downloads finalized blocks by height from peers that are ahead, and serves them to peers that are behind.
+ * Downloads finalized blocks by height from peers that are ahead.
  *
  * <p>A peer's finalized height is an unproven claim, and so is each block that it sends for a height. Blocks wait here,
- * from one peer at a time, until a verified finalization or one of its ancestors names them by hash: only then they are
- * {@linkplain #take used}. A peer that served another block than the one that became final is penalized, even if this
+ * from one peer at a time, until a verified finalization or one of its ancestors names them by hash: only then are they {@linkplain #verifyWanted verified}. A peer that served another block than the one that became final is penalized, even if this
  * shows much later.
  */
 public final class CatchUp {
-    /** The maximum number of blocks in one request. */
-    private static final int MAX_RANGE_BLOCKS = 64;
 
-    /**
-     * The maximum size of the certificates in one answer. Together with the blocks they must fit into the send queue of
-     * a peer that is no validator.
-     */
-    private static final int MAX_CERTIFICATE_BYTES = 1280 * 1024;
-
-    /** The fixed cost of reading, decoding and encoding a block, expressed in bytes. */
+    /** The memory of a waiting block without its transactions. */
     private static final int BLOCK_COST_BYTES = 4 * 1024;
 
     /** The number of ticks without progress after which another peer is asked. */
     private static final int TIMEOUT_TICKS = 4;
 
-    /** After this many ticks, a peer that is no validator gives way to a validator, however well it serves. */
-    private static final int UNTRUSTED_TURN_TICKS = 4 * TIMEOUT_TICKS;
+    /** After this many ticks, a peer gives way to another validator, however well it serves. */
+    private static final int TURN_TICKS = 4 * TIMEOUT_TICKS;
 
     /**
      * These two numbers set the minimum download rate. The timeout of a request grows by one tick for each such number
@@ -59,7 +48,7 @@ public final class CatchUp {
     private static final int MIN_BYTES_PER_TICK = 64 * 1024;
 
     /** The maximum distance of requested blocks from the head. */
-    private static final int MAX_AHEAD = 4 * MAX_RANGE_BLOCKS;
+    private static final int MAX_AHEAD = 4 * Message.RangeRequest.MAX_BLOCKS;
 
     /** The maximum number of unproven claims that are remembered. Beyond it the oldest is dropped. */
     private static final int MAX_CLAIMS = 64;
@@ -74,7 +63,7 @@ public final class CatchUp {
     private final long maxWaitingBytes;
 
     private Optional<Request> request = Optional.empty();
-    private final TreeMap<Height, Verified<CheckedBlock>> waiting = new TreeMap<>();
+    private final TreeMap<Height, Block> waiting = new TreeMap<>();
     private long waitingBytes;
     private final Deque<Claim> claims = new ArrayDeque<>();
     private Height best = Height.ZERO;
@@ -102,7 +91,7 @@ public final class CatchUp {
         private final PeerId peer;
         private final Height from;
         private final int count;
-        private final BitSet delivered = new BitSet(MAX_RANGE_BLOCKS);
+        private final BitSet delivered = new BitSet(Message.RangeRequest.MAX_BLOCKS);
         private long bytes;
         private int ticks;
 
@@ -119,7 +108,7 @@ public final class CatchUp {
 
         void deliver(Block block) {
             delivered.set((int) (block.height().number() - from.number()));
-            bytes += block.header().bodySize();
+            bytes += Block.bodySize(block.transactions());
         }
 
         boolean isServed() {
@@ -218,15 +207,12 @@ public final class CatchUp {
         }
     }
 
-    /**
-     * Returns whether a peer that is no validator must give way to one. Such a peer could meet every deadline and still
-     * serve blocks more slowly than the chain grows.
-     */
+    /** Returns whether a peer must give way to a validator. It could meet every deadline and still be slower than the chain. */
     private boolean isTurnOver(PeerId peer, Height head, ValidatorSet set) {
-        return turnTicks >= UNTRUSTED_TURN_TICKS
-                && peers.validator(peer, set).isEmpty()
+        return turnTicks >= TURN_TICKS
                 && peers.all().stream()
-                        .anyMatch(other -> peers.validator(other, set).isPresent()
+                        .anyMatch(other -> !other.equals(peer)
+                                && peers.validator(other, set).isPresent()
                                 && peers.finalizedHeight(other).isAfter(head));
     }
 
@@ -256,7 +242,11 @@ public final class CatchUp {
 
     /** Returns how many blocks to ask for. Long certificates leave room for fewer blocks in an answer. */
     private static int range(ValidatorSet set) {
-        return Math.max(1, Math.min(MAX_RANGE_BLOCKS, MAX_CERTIFICATE_BYTES / set.maxSignatureBytes()));
+        return Math.max(
+                1,
+                Math.min(
+                        Message.RangeRequest.MAX_BLOCKS,
+                        Message.RangeRequest.MAX_CERTIFICATE_BYTES / set.maxSignatureBytes()));
     }
 
     private static PeerId after(Optional<PeerId> last, List<PeerId> candidates) {
@@ -295,12 +285,11 @@ public final class CatchUp {
     }
 
     /** Keeps an expected block until it is proven. If it cannot be final, its sender is penalized. */
-    public void keep(Verified<CheckedBlock> expected, Block head) {
-        Block block = expected.value().block();
-        if (!expected.value().isGood() || contradicts(block, head)) {
+    public void keep(Block block, Block head) {
+        if (contradicts(block, head)) {
             request.ifPresent(current -> penalizeForgedBlock(current.peer, block.height()));
         } else if (waitingBytes + footprint(block) <= maxWaitingBytes) {
-            waiting.put(block.height(), expected);
+            waiting.put(block.height(), block);
             waitingBytes += footprint(block);
         }
     }
@@ -321,10 +310,7 @@ public final class CatchUp {
     }
 
     private Optional<Block> waitingAt(long height) {
-        return height < 0
-                ? Optional.empty()
-                : Optional.ofNullable(waiting.get(new Height(height)))
-                        .map(one -> one.value().block());
+        return height < 0 ? Optional.empty() : Optional.ofNullable(waiting.get(new Height(height)));
     }
 
     private static long footprint(Block block) {
@@ -334,20 +320,17 @@ public final class CatchUp {
                         .sum();
     }
 
-    /** Removes and returns a waiting block that is {@code wanted}, because a certificate or a descendant names it. */
-    public Optional<Verified<CheckedBlock>> take(Predicate<BlockId> wanted) {
-        for (Iterator<Verified<CheckedBlock>> i =
-                        waiting.descendingMap().values().iterator();
-                i.hasNext(); ) {
-            Verified<CheckedBlock> one = i.next();
-            if (wanted.test(one.value().block().id())) {
+    /** Hands the verifier each waiting block that is {@code wanted}, because a certificate or a descendant names it. */
+    public void verifyWanted(Predicate<BlockId> wanted, BlockVerifier verifier) {
+        for (Iterator<Block> i = waiting.values().iterator(); i.hasNext(); ) {
+            Block block = i.next();
+            if (wanted.test(block.id())) {
                 i.remove();
-                waitingBytes -= footprint(one.value().block());
+                waitingBytes -= footprint(block);
                 proven = true;
-                return Optional.of(one);
+                verifier.verify(request.orElseThrow().peer, block);
             }
         }
-        return Optional.empty();
     }
 
     /**
@@ -356,7 +339,7 @@ public final class CatchUp {
      */
     private void forget() {
         if (!waiting.isEmpty()) {
-            Block highest = waiting.lastEntry().getValue().value().block();
+            Block highest = waiting.lastEntry().getValue();
             request.ifPresent(current -> claims.addLast(new Claim(current.peer, highest.height(), highest.id())));
             if (claims.size() > MAX_CLAIMS) {
                 claims.removeFirst();
@@ -378,7 +361,7 @@ public final class CatchUp {
             }
         }
         while (!waiting.isEmpty() && !waiting.firstKey().isAfter(head)) {
-            Block block = waiting.pollFirstEntry().getValue().value().block();
+            Block block = waiting.pollFirstEntry().getValue();
             waitingBytes -= footprint(block);
             if (!isFinal(block.height(), block.id())) {
                 request.ifPresent(current -> penalizeForgedBlock(current.peer, block.height()));
@@ -399,29 +382,5 @@ public final class CatchUp {
             waiting.clear();
             waitingBytes = 0;
         }
-    }
-
-    /** Answers a range request with whole blocks in order, within limits. Returns the cost of the answer in bytes. */
-    public long serve(PeerId peer, Message.RangeRequest asked) {
-        int bytes = 0;
-        long cost = 0;
-        int certificates = 0;
-        for (int i = 0; i < Math.min(asked.count(), MAX_RANGE_BLOCKS) && bytes < Message.RangeRequest.MAX_BYTES; i++) {
-            Height height = asked.from().plus(i);
-            Optional<Block> block = BlockStore.ifReadable(() -> store.block(height));
-            if (block.isEmpty() || certificates >= MAX_CERTIFICATE_BYTES) {
-                break;
-            }
-            // The first block always comes with a proof, if necessary the finalization of a descendant. Otherwise the
-            // peer could not use a range in which no block has its own.
-            Optional<Certificate> finalization = i == 0 && !store.oldest().isAfter(height)
-                    ? BlockStore.ifReadable(() -> store.finalizationFrom(height))
-                    : BlockStore.ifReadable(() -> store.finalization(height));
-            network.send(peer, new Message.BlockResponse(block.get(), finalization));
-            bytes += block.get().header().bodySize();
-            cost += BLOCK_COST_BYTES;
-            certificates += finalization.map(Certificate::signatureBytes).orElse(0);
-        }
-        return cost + certificates + bytes;
     }
 }

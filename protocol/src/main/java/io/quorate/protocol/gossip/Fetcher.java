@@ -46,12 +46,16 @@ public final class Fetcher {
     }
 
     private static final class Attempts {
+        /** The item is no longer needed once a later round is final. */
+        private final Round round;
+
         private final Optional<PeerId> first;
         private int count;
         /** Whether the last request was sent between two timers. The next timer then comes too soon to repeat it. */
         private boolean early;
 
-        Attempts(Optional<PeerId> first) {
+        Attempts(Round round, Optional<PeerId> first) {
+            this.round = round;
             this.first = first;
         }
     }
@@ -77,27 +81,27 @@ public final class Fetcher {
     /** Requests the certificates of a round, first from {@code likely} if given. */
     public void requestCertificates(Round round, Optional<PeerId> likely) {
         Item item = new Item.Certificates(round);
-        if (add(item, likely)) {
+        if (add(item, round, likely)) {
             sendRequest(item);
             arm(interval);
         }
     }
 
     /** Requests a block after the delay, first from {@code likely} if given. */
-    public void requestBlock(BlockId block, Optional<PeerId> likely) {
-        if (add(new Item.Body(block), likely)) {
+    public void requestBlock(BlockId block, Round current, Optional<PeerId> likely) {
+        if (add(new Item.Body(block), current, likely)) {
             arm(grace);
         }
     }
 
-    private boolean add(Item item, Optional<PeerId> likely) {
+    private boolean add(Item item, Round round, Optional<PeerId> likely) {
         if (pending.containsKey(item)) {
             return false;
         }
         if (pending.size() >= MAX_PENDING) {
             pending.remove(mostRetried());
         }
-        pending.put(item, new Attempts(likely));
+        pending.put(item, new Attempts(round, likely));
         return true;
     }
 
@@ -145,11 +149,9 @@ public final class Fetcher {
         }
     }
 
-    /** Stops requesting certificates of rounds before {@code round}, which are decided. */
+    /** Ends the requests of rounds before {@code round}, which are decided. The caller asks again for a block that it still needs. */
     public void forgetUpTo(Round round) {
-        pending.keySet()
-                .removeIf(
-                        item -> item instanceof Item.Certificates certificates && round.isAfter(certificates.round()));
+        pending.values().removeIf(attempts -> round.isAfter(attempts.round));
     }
 
     /**
@@ -190,6 +192,12 @@ public final class Fetcher {
         }
         List<PeerId> all =
                 item instanceof Item.Certificates certificates ? peers.likelyToHold(certificates.round()) : peers.all();
+        if (attempts.count < all.size()) {
+            // The peer that was asked first may be withholding the item, so the others come before it is asked again.
+            all = all.stream()
+                    .filter(peer -> !attempts.first.equals(Optional.of(peer)))
+                    .toList();
+        }
         List<PeerId> validators = all.stream().filter(isValidator).toList();
         List<PeerId> untrusted = all.stream().filter(isValidator.negate()).toList();
         int later = attempts.count - validators.size();

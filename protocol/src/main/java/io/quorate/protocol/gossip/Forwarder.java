@@ -1,8 +1,13 @@
 package io.quorate.protocol.gossip;
 
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.ingress.MessageFootprint;
+import io.quorate.protocol.limits.FairQueue;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.Network;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
@@ -21,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Sends transactions and evidence to peers, within the {@link LinkBudget} of each (network.md, Link budgets). What does
+ * Sends transactions and evidence to peers, within the budget of each (network.md, Link budgets). What does
  * not fit waits, and later leaves in fewer and longer messages. Evidence goes first, and the members whose transactions
  * wait take turns, so that one member's backlog does not delay another's transactions.
  *
@@ -34,18 +39,26 @@ public final class Forwarder {
      */
     private static final int MAX_EVIDENCE = 1_024;
 
+    /** The fixed cost of a message. It limits a link to 1,000 messages a second, however short they are. */
+    private static final long MESSAGE_BYTES = 8 * 1024;
+
     private final Peers peers;
+    private final PeerLimits limits;
+    private final Rate budget;
     private final Network network;
     private final Map<PeerId, Link> links = new TreeMap<>();
 
     /** The links on which something may wait. Most steps send nothing, and must not visit every link. */
     private final Map<PeerId, Link> busy = new TreeMap<>();
 
+    /** The scopes of the members that have signed in this tick, so that none is built for each transaction and peer. */
+    private final Map<String, ResourceScope> signers = new LinkedHashMap<>();
+
     private static final class Link {
-        private final LinkBudget budget = new LinkBudget();
+
         private final Set<Evidence> evidence = new LinkedHashSet<>();
-        /** The waiting transactions of each member. The member whose turn is next comes first. */
-        private final Map<String, Map<TransactionId, Transaction>> transactions = new LinkedHashMap<>();
+        private final FairQueue<Transaction> transactions = new FairQueue<>();
+        private final Set<TransactionId> queued = new LinkedHashSet<>();
 
         private Optional<Round> pass = Optional.empty();
 
@@ -57,22 +70,16 @@ public final class Forwarder {
         List<Transaction> nextBatch(Predicate<TransactionId> isPending) {
             List<Transaction> batch = new ArrayList<>();
             long bytes = 0;
-            while (!transactions.isEmpty() && batch.size() < Limits.MAX_FORWARDED) {
-                Map.Entry<String, Map<TransactionId, Transaction>> turn =
-                        transactions.entrySet().iterator().next();
-                Map<TransactionId, Transaction> waiting = turn.getValue();
-                Transaction next = waiting.values().iterator().next();
-                if (isPending.test(next.id())) {
-                    bytes += next.size();
-                    if (!batch.isEmpty() && bytes > Limits.MAX_FORWARDED_BYTES) {
-                        break;
-                    }
-                    batch.add(next);
+            while (batch.size() < Limits.MAX_FORWARDED) {
+                long left = Limits.MAX_FORWARDED_BYTES - bytes;
+                Optional<Transaction> next = transactions.poll(first -> batch.isEmpty() || first.size() <= left);
+                if (next.isEmpty()) {
+                    break;
                 }
-                waiting.remove(next.id());
-                transactions.remove(turn.getKey());
-                if (!waiting.isEmpty()) {
-                    transactions.put(turn.getKey(), waiting);
+                queued.remove(next.get().id());
+                if (isPending.test(next.get().id())) {
+                    batch.add(next.get());
+                    bytes += next.get().size();
                 }
             }
             return batch;
@@ -80,9 +87,16 @@ public final class Forwarder {
     }
 
     /** Creates a forwarder that sends to {@code peers} through {@code network}. */
-    public Forwarder(Peers peers, Network network) {
+    public Forwarder(Peers peers, Network network, PeerLimits limits) {
+        this.limits = limits;
+        this.budget = limits.tree().rate(Resource.FORWARDED_BYTES);
         this.peers = peers;
         this.network = network;
+    }
+
+    /** Returns what a message costs of the budget of a link, in bytes. */
+    public static long cost(Message message) {
+        return MESSAGE_BYTES + MessageFootprint.of(message);
     }
 
     private Optional<Link> link(PeerId peer) {
@@ -100,10 +114,12 @@ public final class Forwarder {
      * @param member the member that signed it
      */
     public void add(PeerId peer, Transaction transaction, String member) {
-        link(peer)
-                .ifPresent(link -> link.transactions
-                        .computeIfAbsent(member, first -> new LinkedHashMap<>())
-                        .put(transaction.id(), transaction));
+        Optional<Link> link = link(peer);
+        if (link.isPresent() && link.get().queued.add(transaction.id())) {
+            link.get()
+                    .transactions
+                    .add(signers.computeIfAbsent(member, name -> ResourceScope.signer(name, false)), 1, transaction);
+        }
     }
 
     /** Queues evidence for a peer. */
@@ -117,13 +133,13 @@ public final class Forwarder {
     }
 
     /** Sends what the budgets allow. Call this at the end of each step. */
-    public void flush(BlockTime now, Predicate<TransactionId> isPending) {
+    public void flush(Predicate<TransactionId> isPending) {
         List<Message> earlier = List.of();
         for (Map.Entry<PeerId, Link> entry : busy.entrySet()) {
             if (entry.getValue().isIdle()) {
                 continue;
             }
-            List<Message> due = due(entry.getValue(), now, isPending);
+            List<Message> due = due(entry.getValue(), limits.connection(entry.getKey()), isPending);
             // Peers that get equal messages get the same objects, which the transport then encodes only once.
             earlier = due.equals(earlier) ? earlier : due;
             earlier.forEach(message -> network.send(entry.getKey(), message));
@@ -131,21 +147,22 @@ public final class Forwarder {
         busy.values().removeIf(Link::isIdle);
     }
 
-    private static List<Message> due(Link link, BlockTime now, Predicate<TransactionId> isPending) {
-        link.budget.refill(now);
+    private List<Message> due(Link link, ResourceScope scope, Predicate<TransactionId> isPending) {
+
         List<Message> due = new ArrayList<>();
-        for (Iterator<Evidence> waiting = link.evidence.iterator(); waiting.hasNext() && link.budget.hasRoom(); ) {
+        for (Iterator<Evidence> waiting = link.evidence.iterator();
+                waiting.hasNext() && budget.waitNanos(scope) == 0; ) {
             Message message = new Message.EvidenceMessage(waiting.next());
             waiting.remove();
-            link.budget.spend(message);
+            budget.charge(scope, cost(message));
             due.add(message);
         }
-        while (!link.transactions.isEmpty() && link.budget.hasRoom()) {
+        while (!link.transactions.isEmpty() && budget.waitNanos(scope) == 0) {
             List<Transaction> batch = link.nextBatch(isPending);
             if (!batch.isEmpty()) {
                 Message message = new Message.TransactionsMessage(link.pass, batch);
                 link.pass = Optional.empty();
-                link.budget.spend(message);
+                budget.charge(scope, cost(message));
                 due.add(message);
             }
         }
@@ -160,9 +177,10 @@ public final class Forwarder {
 
     /** Drops the waiting transactions that have left the mempool, so that they take no memory here. Call this each tick. */
     public void dropSettled(Predicate<TransactionId> isPending) {
+        signers.clear();
         for (Link link : links.values()) {
-            link.transactions.values().forEach(waiting -> waiting.keySet().removeIf(isPending.negate()));
-            link.transactions.values().removeIf(Map::isEmpty);
+            link.queued.removeIf(isPending.negate());
+            link.transactions.removeIf(transaction -> !link.queued.contains(transaction.id()));
         }
     }
 

@@ -58,16 +58,13 @@ public final class SentBlocks implements Network {
                 && !tryRecord(peer, relayed.proposal().block())) {
             // The peer joins the leader's vote with the copy that it gets.
             network.send(peer, new Message.VoteMessage(relayed.proposal().vote()));
-        } else if (!(message instanceof Message.BlockResponse response)
-                || !response.byId()
-                || response.finalization().isPresent()
-                || tryRecord(peer, response.block())) {
+        } else {
             network.send(peer, message);
         }
     }
 
     /** Notes that a block is being sent to a peer. Returns false if it must not be, since a copy may be on its way. */
-    private boolean tryRecord(PeerId peer, Block block) {
+    boolean tryRecord(PeerId peer, Block block) {
         if (Block.bodySize(block.transactions()) <= LARGE_BYTES) {
             return true;
         }

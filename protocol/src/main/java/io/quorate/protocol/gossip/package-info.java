@@ -10,7 +10,7 @@
  *   Peers          the connected peers, and what each is known to hold
  *   Relay          announces certificates, and sends them and proposals to peers that may lack them
  *   AnnouncedCertificates  requests the certificates that others have announced
- *   Forwarder      sends transactions and evidence, within the LinkBudget of each peer
+ *   Forwarder      sends transactions and evidence, within the budget of each link
  *   SentBlocks     keeps a large block from being sent twice to a peer in a short time
  *   Reputation     decides what a fault costs a peer; unlike the others it is thread-safe
  *   HistoryRelay   forwards the history requests of starting validators, and the responses
@@ -20,7 +20,6 @@
  *   Standstill     repeats messages when nothing becomes final
  *   CatchUp        downloads finalized blocks by height when peers are ahead
  *   RequestServer  answers the requests of peers
- *   ServingQuota   limits how much each peer may request
  * </pre>
  *
  * <p>Every table is bounded by the number of peers, the window of views or a stated limit. This package may

@@ -4,7 +4,7 @@ import io.quorate.protocol.port.Application.Share;
 
 /**
  * Charges for the processor time that the admission of one message's transactions takes (consensus.md, Admission). Each
- * charge covers the time since the previous one. A meter is used by one thread.
+ * charge covers the time since the previous one. A meter is used by one thread at a time.
  */
 public interface AdmissionMeter {
     /** A meter that charges nobody, for callers without a clock. */

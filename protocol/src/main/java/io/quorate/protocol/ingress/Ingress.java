@@ -5,6 +5,7 @@ import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
@@ -15,22 +16,19 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Turns each message of a peer into an input of the replica, or holds the message until its epoch begins.
+ * Turns each message of a peer into an input of the replica.
  *
  * <p>Ingress runs on other threads than the replica, so that signatures are checked in parallel and invalid messages
  * cost the replica nothing. Thread-safe.
  */
 public final class Ingress {
-    /** The memory for held messages where no budget is given, as in a simulation. */
-    static final long HELD_BYTES = 24L << 20;
 
     private final MessageVerifier verifier;
     private final Knowledge replica;
-    private final HeldMessages held;
+
     private final TransactionAdmission admission;
 
     /**
@@ -63,31 +61,16 @@ public final class Ingress {
         BlockTime time();
     }
 
-    /** The memory that held messages may take. */
-    public interface Memory {
-        /**
-         * Reports that the held messages now take this many bytes. Returns false if that is too many, which it never is
-         * for fewer bytes than before.
-         */
-        boolean resize(long bytes);
-    }
-
-    /** Creates the ingress of a replica that shares its memory with nothing else. */
-    public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, TransactionCheck check) {
-        this(verifier, own, replica, check, bytes -> bytes <= HELD_BYTES);
-    }
-
     /**
      * Creates the ingress of one replica.
      *
      * @param own whether a key is one of the replica's; votes of these keys are always verified
      */
-    public Ingress(
-            Verifier verifier, Predicate<PublicKey> own, Knowledge replica, TransactionCheck check, Memory memory) {
-        this.verifier =
-                new MessageVerifier(verifier, own, new ProposalFilter(replica), new ExpectedQuorums(own, replica));
+    public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, TransactionCheck check) {
+        this.verifier = new MessageVerifier(
+                verifier.pausing(), own, new ProposalFilter(replica), new ExpectedQuorums(own, replica));
         this.replica = replica;
-        this.held = new HeldMessages(memory);
+
         this.admission = new TransactionAdmission(verifier, check);
     }
 
@@ -126,41 +109,33 @@ public final class Ingress {
         return verifier.cost(message, isKnown(message));
     }
 
-    /**
-     * Verifies a message, and returns {@link Input.Received} or {@link Input.InvalidMessage}. It returns nothing if the
-     * validator set of the message's epoch is unknown. The message is then held if it may become useful.
-     */
+    /** Verifies a message without a pause and without a charge, and returns its {@linkplain #input input}. */
     public Optional<Input> receive(PeerId from, Message received) {
-        return receive(from, received, AdmissionMeter.NONE);
+        return input(from, verify(from, received, AdmissionMeter.NONE).resumeUntil(() -> false));
     }
 
-    /**
-     * Verifies a message like {@link #receive(PeerId, Message)}, and charges {@code meter} for the admission of
-     * transactions.
-     */
-    public Optional<Input> receive(PeerId from, Message received, AdmissionMeter meter) {
+    /** Begins to verify a message, and charges {@code meter} for the admission of transactions. The verdict may be paused. */
+    public Verdict<Input.Received> verify(PeerId from, Message received, AdmissionMeter meter) {
         Message message = reduce(received);
-        EpochSets sets = replica.epochSets();
-        Verdict<Input.Received> verdict = message instanceof Message.TransactionsMessage batch
+        return message instanceof Message.TransactionsMessage batch
                 ? admit(from, batch, meter)
-                : verifier.verify(from, message, isKnown(message), sets);
+                : verifier.verify(from, message, isKnown(message), replica.epochSets());
+    }
+
+    /** Returns {@link Input.Received} or {@link Input.InvalidMessage} for a verdict, or nothing if it is undecided or paused. */
+    public static Optional<Input> input(PeerId from, Verdict<Input.Received> verdict) {
         if (verdict instanceof Verdict.Accepted<Input.Received> accepted) {
             return Optional.of(accepted.verified().value());
         }
         if (verdict instanceof Verdict.Invalid<Input.Received> rejected) {
             return Optional.of(new Input.InvalidMessage(from, rejected.peerFault(), rejected.reason()));
         }
-        HeldMessages.Held early = new HeldMessages.Held(
-                ((Verdict.Undecided<Input.Received>) verdict).epoch(), from, message, MessageFootprint.of(message));
-        if (!HeldMessages.isUseful(early.epoch(), sets.latest(), message)) {
-            return Optional.empty();
-        }
-        held.add(early);
-        // The epoch may have begun on the replica's thread meanwhile, and the held messages may have been released
-        // before this one was added. It is then taken back and verified now.
-        return !early.epoch().isAfter(replica.epochSets().latest()) && held.remove(early)
-                ? receive(from, message)
-                : Optional.empty();
+        return Optional.empty();
+    }
+
+    /** Returns the latest epoch whose messages can be verified. */
+    public Epoch latestEpoch() {
+        return replica.epochSets().latest();
     }
 
     private Verdict<Input.Received> admit(PeerId from, Message.TransactionsMessage batch, AdmissionMeter meter) {
@@ -220,25 +195,5 @@ public final class Ingress {
         } catch (IllegalArgumentException e) {
             return new Input.InvalidMessage(from, PeerFault.MALFORMED, String.valueOf(e.getMessage()));
         }
-    }
-
-    /** Hands out the held messages in order of arrival. Call this when an epoch begins, and receive them again. */
-    public void releaseHeld(BiConsumer<PeerId, Message> each) {
-        held.takeAll().forEach(message -> each.accept(message.from(), message.message()));
-    }
-
-    /** Drops the held messages of a disconnected peer. */
-    public void forget(PeerId peer) {
-        held.forget(peer);
-    }
-
-    /** Returns the number of messages held for a future epoch. */
-    public int held() {
-        return held.count();
-    }
-
-    /** Returns the number of messages that were dropped so far, since too many were held. */
-    public long dropped() {
-        return held.dropped();
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
@@ -165,6 +166,8 @@ public sealed interface Input {
 
             void onNewBlock(NewBlock content);
 
+            void onUnprovenBlock(UnprovenBlock content);
+
             void onNewEvidence(NewEvidence content);
 
             void onKnownEvidence(KnownEvidence content);
@@ -174,8 +177,6 @@ public sealed interface Input {
             void onVotesRequested(VotesRequested content);
 
             void onBlockRequested(BlockRequested content);
-
-            void onRangeRequested(RangeRequested content);
 
             void onHistoryRequested(HistoryRequested content);
 
@@ -280,6 +281,14 @@ public sealed interface Input {
             }
         }
 
+        /** A block of a range that no certificate of its own names. Only the finalization, if that is new, was verified. */
+        record UnprovenBlock(Block block, Optional<Verified<Certificate>> finalization) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onUnprovenBlock(this);
+            }
+        }
+
         /** The evidence of a {@link Message.EvidenceMessage}. */
         record NewEvidence(Verified<Evidence> evidence) implements Content {
             @Override
@@ -317,14 +326,6 @@ public sealed interface Input {
             @Override
             public void accept(ContentVisitor visitor) {
                 visitor.onBlockRequested(this);
-            }
-        }
-
-        /** The peer asks for final blocks by their height. */
-        record RangeRequested(Message.RangeRequest request) implements Content {
-            @Override
-            public void accept(ContentVisitor visitor) {
-                visitor.onRangeRequested(this);
             }
         }
 

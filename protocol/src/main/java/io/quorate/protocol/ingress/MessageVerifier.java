@@ -11,6 +11,7 @@ import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Vote;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Verifies the parts of a message that are new and useful to the replica. Pending transactions go to {@link
@@ -53,9 +54,7 @@ final class MessageVerifier {
             boolean withBody = proposals.decide(proposal) == ProposalFilter.Decision.VERIFY_ALL;
             return 1 + entry + (withBody ? verifier.uncached(proposal.proposal().block()) : 0);
         }
-        // The transactions of other messages count even if they are cached. Their sender could have them evicted from
-        // the cache before they are verified, and can send such messages at any rate.
-        return known && message instanceof Message.CertificateMessage ? 0 : message.signatureCount();
+        return message.signatureCount();
     }
 
     private Verdict<? extends Content> content(Message message, boolean known, EpochSets sets) {
@@ -76,9 +75,8 @@ final class MessageVerifier {
             case STATUS -> unverified(new Content.PeerStatus(((Message.StatusMessage) message).status()));
             case VOTE_REQUEST -> unverified(new Content.VotesRequested(((Message.VoteRequest) message).round()));
             case BLOCK_REQUEST -> unverified(new Content.BlockRequested((Message.BlockRequest) message));
-            case RANGE_REQUEST -> unverified(new Content.RangeRequested((Message.RangeRequest) message));
-            // Transactions belong to TransactionAdmission, and snapshot messages to Ingress.snapshot.
-            case TRANSACTIONS, SNAPSHOT -> unverified(new Content.Ignored());
+            // Transactions belong to TransactionAdmission, ranges to RangeServer, and snapshots to Ingress.snapshot.
+            case TRANSACTIONS, RANGE_REQUEST, SNAPSHOT -> unverified(new Content.Ignored());
         };
     }
 
@@ -90,8 +88,24 @@ final class MessageVerifier {
 
     private Verdict<Content> block(Message.BlockResponse response, boolean known, EpochSets sets) {
         return attached(response.finalization().filter(any -> !known), sets)
-                .then(finalization -> verifier.block(response.block(), sets)
-                        .map(block -> new Content.NewBlock(block, finalization.value())));
+                .then(finalization -> isWanted(response)
+                        ? verifier.block(response.block(), sets)
+                                .map(block -> new Content.NewBlock(block, finalization.value()))
+                        : unverified(new Content.UnprovenBlock(response.block(), finalization.value())));
+    }
+
+    /**
+     * Returns whether the body of a block is worth any work, given that its certificate is valid (consensus.md, Wanted blocks).
+     * {@link ResponseFilter} admits an answer by id only if the replica has asked for that id.
+     */
+    private static boolean isWanted(Message.BlockResponse response) {
+        return response.byId()
+                || response.finalization()
+                        .filter(certificate -> certificate
+                                .subject()
+                                .block()
+                                .equals(response.block().id()))
+                        .isPresent();
     }
 
     private Verdict<Content> evidence(Evidence evidence, boolean known, EpochSets sets) {
@@ -137,24 +151,42 @@ final class MessageVerifier {
         Optional<Certificate> entry = message.entry()
                 .filter(certificate -> !known
                         && certificate.round().epoch().equals(proposal.round().epoch()));
-        return switch (proposals.decide(message)) {
-            case WRONG_LEADER ->
-                new Verdict.Invalid<>(
-                        PeerFault.WRONG_LEADER,
-                        "a proposal of validator " + proposal.vote().validator() + ", who does not lead round "
-                                + proposal.round());
-            case SKIP_BODY ->
-                attached(entry, sets)
-                        .then(checked -> verifier.vote(proposal.vote(), sets)
-                                .map(vote -> new Content.ProposalVote(vote, checked.value())));
-            case VERIFY_ALL ->
-                attached(entry, sets)
-                        .then(checked -> verifier.proposal(proposal, sets).map(verified -> {
-                            proposals.verified(proposal);
-                            quorums.add(proposal.vote(), sets);
-                            return new Content.NewProposal(verified, checked.value());
-                        }));
-        };
+        if (proposals.decide(message) == ProposalFilter.Decision.WRONG_LEADER) {
+            return new Verdict.Invalid<>(
+                    PeerFault.WRONG_LEADER,
+                    "a proposal of validator " + proposal.vote().validator() + ", who does not lead round "
+                            + proposal.round());
+        }
+        return attached(entry, sets)
+                .then(checked -> verifier.vote(proposal.vote(), sets)
+                        .then(vote -> whileWanted(
+                                message,
+                                () -> body(proposal, checked.value(), sets),
+                                new Content.ProposalVote(vote, checked.value()))));
+    }
+
+    private Verdict<Content> body(Proposal proposal, Optional<Verified<Certificate>> entry, EpochSets sets) {
+        proposals.begun(proposal);
+        // The limits are those of the vote's epoch, so that a header cannot get higher limits by naming another epoch.
+        return verifier.block(proposal.block(), sets.limits(proposal.round().epoch()))
+                .map(block -> {
+                    proposals.verified(proposal);
+                    quorums.add(proposal.vote(), sets);
+                    return new Content.NewProposal(
+                            Verified.trusted(new CheckedProposal(proposal, block.value())), entry);
+                });
+    }
+
+    /** Verifies the body of a proposal, and gives up at any pause if the body is no longer wanted. */
+    private Verdict<Content> whileWanted(
+            Message.ProposalMessage message, Supplier<Verdict<Content>> body, Content withoutBody) {
+        if (proposals.decide(message) != ProposalFilter.Decision.VERIFY_ALL) {
+            return unverified(withoutBody);
+        }
+        Verdict<Content> verdict = body.get();
+        return verdict instanceof Verdict.Paused<Content> paused
+                ? new Verdict.Paused<>(() -> whileWanted(message, paused.rest(), withoutBody))
+                : verdict;
     }
 
     private Verdict<Optional<Verified<Certificate>>> attached(Optional<Certificate> certificate, EpochSets sets) {

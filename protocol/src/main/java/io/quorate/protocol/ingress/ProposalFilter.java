@@ -1,12 +1,14 @@
 package io.quorate.protocol.ingress;
 
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
-import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Decides, without checking a signature, how much of a proposal is verified. The leader's vote costs one signature
@@ -17,14 +19,11 @@ import java.util.TreeMap;
  */
 final class ProposalFilter {
     /**
-     * This many bodies are verified for each <i>slot</i>, which is a round and a proposer. If the leader equivocates,
+     * This many bodies are verified for each round. If the leader equivocates,
      * its second block may be the one that is notarized. Each further thread that verifies at the same moment can add
      * one.
      */
     static final int BODIES_PER_ROUND = 2;
-
-    /** While this many slots are in use, no body beyond the next view is verified. */
-    private static final int MAX_SLOTS = 1_024;
 
     enum Decision {
         VERIFY_ALL,
@@ -33,40 +32,48 @@ final class ProposalFilter {
         WRONG_LEADER
     }
 
-    private record Slot(Round round, ValidatorIndex proposer) {
-        static Slot of(Proposal proposal) {
-            return new Slot(proposal.round(), proposal.vote().validator());
+    /** The work for the proposals of one round. */
+    private static final class Bodies {
+        private final Set<BlockId> begun = new TreeSet<>();
+        private int verified;
+
+        boolean hasRoomFor(BlockId block) {
+            return verified < BODIES_PER_ROUND && (begun.size() < BODIES_PER_ROUND || begun.contains(block));
         }
     }
 
     private final Ingress.Knowledge replica;
-    private final TreeMap<Slot, Integer> bodies =
-            new TreeMap<>(Comparator.comparing(Slot::round).thenComparing(Slot::proposer));
+    private final TreeMap<Round, Bodies> bodies = new TreeMap<>();
 
     ProposalFilter(Ingress.Knowledge replica) {
         this.replica = replica;
     }
 
-    // consensus.md, Windows: a body is verified only if the replica can use it soon, and only twice in a round.
+    // consensus.md, Wanted blocks: a body is verified only if the replica can use it soon, and twice in a round.
     synchronized Decision decide(Message.ProposalMessage message) {
-        Slot slot = Slot.of(message.proposal());
-        Optional<ValidatorIndex> leader = replica.leader(slot.round());
-        if (leader.isPresent() && !leader.get().equals(slot.proposer())) {
+        Round round = message.proposal().round();
+        Optional<ValidatorIndex> leader = replica.leader(round);
+        if (leader.isPresent() && !leader.get().equals(message.proposal().vote().validator())) {
             return Decision.WRONG_LEADER;
         }
         if (message.proposal().block().transactions().isEmpty()) {
             return Decision.VERIFY_ALL;
         }
-        while (!bodies.isEmpty() && isBelowWindow(bodies.firstKey().round())) {
+        while (!bodies.isEmpty() && isBelowWindow(bodies.firstKey())) {
             bodies.pollFirstEntry();
         }
         // Only the current and the next view are due. A leader could otherwise send bodies for all its views in the
         // window at once, and honest proposals would wait behind them.
         Round current = replica.round();
-        boolean due = leader.isPresent()
-                && !slot.round().view().isAfter(current.view().next());
-        boolean usable = due || (movesWindow(message) && bodies.size() < MAX_SLOTS);
-        return usable && bodies.getOrDefault(slot, 0) < BODIES_PER_ROUND ? Decision.VERIFY_ALL : Decision.SKIP_BODY;
+        boolean due = !round.view().isAfter(current.view().next()) || movesWindow(message);
+        Bodies earlier = bodies.get(round);
+        return leader.isPresent()
+                        && due
+                        && round.isAfter(replica.finalized())
+                        && (earlier == null
+                                || earlier.hasRoomFor(message.proposal().block().id()))
+                ? Decision.VERIFY_ALL
+                : Decision.SKIP_BODY;
     }
 
     private boolean isBelowWindow(Round round) {
@@ -86,10 +93,20 @@ final class ProposalFilter {
                         .isPresent();
     }
 
-    /** Counts a body once its proposal is authentic, so that forgeries cannot use up an honest leader's slot. */
-    synchronized void verified(Proposal proposal) {
+    /** Counts a block once its proposal is authentic, so that forgeries cannot take the place of an honest leader's. */
+    synchronized void begun(Proposal proposal) {
         if (!proposal.block().transactions().isEmpty()) {
-            bodies.merge(Slot.of(proposal), 1, Integer::sum);
+            bodies.computeIfAbsent(proposal.round(), first -> new Bodies())
+                    .begun
+                    .add(proposal.block().id());
+        }
+    }
+
+    /** Counts a copy only when it is complete, so that a relay cannot keep the leader's copy out with unfinished ones. */
+    synchronized void verified(Proposal proposal) {
+        Bodies round = bodies.get(proposal.round());
+        if (round != null && round.begun.contains(proposal.block().id())) {
+            round.verified++;
         }
     }
 }

@@ -62,9 +62,10 @@ final class RequestedBlocks {
     }
 
     /** Returns whether a received block answers a request. Each requested block is accepted once. */
-    boolean take(Block block) {
-        if (ids.remove(block.id())) {
-            return true;
+    boolean take(Message.BlockResponse response) {
+        Block block = response.block();
+        if (response.byId()) {
+            return ids.remove(block.id());
         }
         for (Iterator<Range> i = ranges.iterator(); i.hasNext(); ) {
             Range range = i.next();

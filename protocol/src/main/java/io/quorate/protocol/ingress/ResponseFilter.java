@@ -60,7 +60,7 @@ public final class ResponseFilter implements Network {
 
     private synchronized boolean takeBlock(PeerId from, Message.BlockResponse response) {
         Requests made = requests.get(from);
-        return made != null && made.blocks.take(response.block());
+        return made != null && made.blocks.take(response);
     }
 
     private synchronized boolean takeSnapshotReply(PeerId from) {

@@ -32,45 +32,52 @@ final class TransactionAdmission {
      */
     Verdict<Content.NewTransactions> admit(List<Transaction> transactions, BlockTime now, AdmissionMeter meter) {
         List<Verified<Transaction>> admitted = new ArrayList<>(transactions.size());
-        for (Transaction transaction : transactions) {
-            // Another thread may commit a block that revokes the key between these two checks.
-            Optional<Share> share =
-                    check.checkInclusion(transaction, now).isEmpty() ? check.share(transaction) : Optional.empty();
-            if (share.isEmpty()) {
-                meter.chargePeer();
-                continue;
-            }
-            Share signer = share.get();
-            State before = checked.get(transaction.id());
+        return Checks.each(
+                transactions.size(),
+                index -> admit(transactions.get(index), now, meter, admitted),
+                () -> new Verdict.Accepted<>(Verified.trusted(new Content.NewTransactions(admitted))));
+    }
 
-            boolean signerPays = before == State.NEW;
-            if (signerPays && !meter.hasTimeLeft(signer)) {
-                meter.chargePeer();
-                continue;
-            }
-            Verdict<Transaction> verdict = verifier.transaction(transaction);
-            if (!(verdict instanceof Verdict.Accepted<Transaction> accepted)) {
-                meter.chargePeer();
-                return verdict.map(never -> new Content.NewTransactions(List.of()));
-            }
-            // A transaction that was admitted before is not checked again. The exception is a transaction in a member's
-            // reserved lane, whose admission also depends on the member's balance.
-            boolean admissible = (before == State.ADMITTED && !signer.lane())
-                    || check.checkAdmission(transaction).isEmpty();
-            checked.put(transaction.id(), signer.member(), admissible ? State.ADMITTED : State.WITHHELD);
-            if (admissible) {
-                admitted.add(accepted.verified());
-            }
-            // The signer also pays for the check that admits a transaction which was withheld before. It could
-            // otherwise save up such transactions, and release them through a relay when they are due.
-            boolean released = before == State.WITHHELD && admissible;
-            if (signerPays || released) {
-                meter.chargeSigner(signer);
-            } else {
-                meter.chargePeer();
-            }
+    /** Adds a transaction to {@code admitted} if it passes. Returns a verdict only if it makes the whole message invalid. */
+    private Optional<Verdict<Content.NewTransactions>> admit(
+            Transaction transaction, BlockTime now, AdmissionMeter meter, List<Verified<Transaction>> admitted) {
+        // Another thread may commit a block that revokes the key between these two checks.
+        Optional<Share> share =
+                check.checkInclusion(transaction, now).isEmpty() ? check.share(transaction) : Optional.empty();
+        if (share.isEmpty()) {
+            meter.chargePeer();
+            return Optional.empty();
         }
-        return new Verdict.Accepted<>(Verified.trusted(new Content.NewTransactions(admitted)));
+        Share signer = share.get();
+        State before = checked.get(transaction.id());
+
+        boolean signerPays = before == State.NEW;
+        if (signerPays && !meter.hasTimeLeft(signer)) {
+            meter.chargePeer();
+            return Optional.empty();
+        }
+        Verdict<Transaction> verdict = verifier.transaction(transaction);
+        if (!(verdict instanceof Verdict.Accepted<Transaction> accepted)) {
+            meter.chargePeer();
+            return Optional.of(verdict.map(never -> new Content.NewTransactions(List.of())));
+        }
+        // A transaction that was admitted before is not checked again. The exception is a transaction in a member's
+        // reserved lane, whose admission also depends on the member's balance.
+        boolean admissible = (before == State.ADMITTED && !signer.lane())
+                || check.checkAdmission(transaction).isEmpty();
+        checked.put(transaction.id(), signer.member(), admissible ? State.ADMITTED : State.WITHHELD);
+        if (admissible) {
+            admitted.add(accepted.verified());
+        }
+        // The signer also pays for the check that admits a transaction which was withheld before. It could
+        // otherwise save up such transactions, and release them through a relay when they are due.
+        boolean released = before == State.WITHHELD && admissible;
+        if (signerPays || released) {
+            meter.chargeSigner(signer);
+        } else {
+            meter.chargePeer();
+        }
+        return Optional.empty();
     }
 
     /** Forgets the transactions of a final block, which the state now rejects as replays. */

@@ -2,7 +2,9 @@ package io.quorate.protocol.ingress;
 
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.PeerFault;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The result of verifying a peer's message. Invalid input is expected, so it is a value and never an exception. */
 public sealed interface Verdict<T> {
@@ -15,6 +17,24 @@ public sealed interface Verdict<T> {
     /** The validator set of this epoch is not known, so the value cannot be verified now. This is nobody's fault. */
     record Undecided<T>(Epoch epoch) implements Verdict<T> {}
 
+    /**
+     * The verification has stopped between two signatures, so that its caller may do other work first. Only {@link
+     * Ingress#verify} returns this. Call {@code rest} once to continue, on any thread.
+     */
+    record Paused<T>(Supplier<Verdict<T>> rest) implements Verdict<T> {}
+
+    /** Continues a paused verification until it has a result, or {@code stop} says that it should pause again. */
+    default Verdict<T> resumeUntil(BooleanSupplier stop) {
+        Verdict<T> verdict = this;
+        while (verdict instanceof Paused<T> paused) {
+            verdict = paused.rest().get();
+            if (stop.getAsBoolean()) {
+                break;
+            }
+        }
+        return verdict;
+    }
+
     /** Returns the verdict of the next check if the value is valid, and this verdict otherwise. */
     default <R> Verdict<R> then(Function<Verified<T>, Verdict<R>> next) {
         if (this instanceof Accepted<T> accepted) {
@@ -22,6 +42,9 @@ public sealed interface Verdict<T> {
         }
         if (this instanceof Invalid<T> rejected) {
             return new Invalid<>(rejected.peerFault(), rejected.reason());
+        }
+        if (this instanceof Paused<T> paused) {
+            return new Paused<>(() -> paused.rest().get().then(next));
         }
         return new Undecided<>(((Undecided<T>) this).epoch());
     }

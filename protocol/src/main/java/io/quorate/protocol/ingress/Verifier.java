@@ -10,6 +10,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.HistoryAnswer;
@@ -17,13 +18,15 @@ import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.PeerFault;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Verifies signatures, certificates, blocks, transactions and evidence. It uses no state except the given validator
@@ -36,6 +39,7 @@ public final class Verifier {
     private final SignatureScheme transactions;
     private final VerifiedTransactions known;
     private final int maxAccusationBytes;
+    private final boolean pauses;
 
     /**
      * Creates a verifier for one chain.
@@ -45,6 +49,16 @@ public final class Verifier {
      * @param known a cache of valid transactions
      */
     public Verifier(ChainId chain, SignatureScheme votes, SignatureScheme transactions, VerifiedTransactions known) {
+        this(chain, votes, transactions, known, false);
+    }
+
+    private Verifier(
+            ChainId chain,
+            SignatureScheme votes,
+            SignatureScheme transactions,
+            VerifiedTransactions known,
+            boolean pauses) {
+        this.pauses = pauses;
         this.chain = chain;
 
         this.votes = votes;
@@ -56,6 +70,28 @@ public final class Verifier {
     /** Creates a verifier for the chain of a genesis, without a cache. */
     public static Verifier of(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {
         return new Verifier(genesis.chain(), votes, transactions, VerifiedTransactions.NONE);
+    }
+
+    /** Returns a verifier with the same cache that returns {@link Verdict.Paused} between the signatures of a value. */
+    Verifier pausing() {
+        return new Verifier(chain, votes, transactions, known, true);
+    }
+
+    private <T> Verdict<T> each(int count, IntFunction<Optional<Verdict<T>>> check, Supplier<Verdict<T>> end) {
+        Verdict<T> verdict = Checks.each(count, check, end);
+        return pauses ? verdict : verdict.resumeUntil(() -> false);
+    }
+
+    private Verdict<List<Vote>> votes(List<Vote> all, EpochSets sets) {
+        return each(
+                all.size(),
+                index -> {
+                    Verdict<Vote> checked = vote(all.get(index), sets);
+                    return checked instanceof Verdict.Accepted<Vote>
+                            ? Optional.empty()
+                            : Optional.of(checked.map(never -> all));
+                },
+                () -> accepted(all));
     }
 
     /** Checks a vote under the set of its epoch. */
@@ -91,22 +127,19 @@ public final class Verifier {
         if (!isMember(answer.responder(), sets)) {
             return new Verdict.Undecided<>(sets.latest());
         }
-        Verdict<HistoryAnswer> verdict =
-                signed(answer, answer.responder(), SigningBytes.of(chain, answer), response.signature());
-        if (!(verdict instanceof Verdict.Accepted<HistoryAnswer>)) {
-            return verdict;
-        }
+        return signed(answer, answer.responder(), SigningBytes.of(chain, answer), response.signature())
+                .then(valid -> votes(answer.votes(), sets))
+                .then(valid -> ofAskingValidator(answer, sets));
+    }
+
+    private static Verdict<HistoryAnswer> ofAskingValidator(HistoryAnswer answer, EpochSets sets) {
         for (Vote vote : answer.votes()) {
-            Verdict<Vote> checked = vote(vote, sets);
-            if (!(checked instanceof Verdict.Accepted<Vote>)) {
-                return checked.map(never -> answer);
-            }
             ValidatorSet set = sets.get(vote.subject().round().epoch()).orElseThrow();
             if (!set.get(vote.validator()).key().equals(answer.query().validator())) {
                 return new Verdict.Invalid<>(PeerFault.MALFORMED, "an answer with votes of another validator");
             }
         }
-        return verdict;
+        return accepted(answer);
     }
 
     private static boolean isMember(PublicKey key, EpochSets sets) {
@@ -137,16 +170,23 @@ public final class Verifier {
                     PeerFault.INVALID_CERTIFICATE, problem.get().message());
         }
         byte[] message = SigningBytes.of(chain, certificate.subject());
-        int at = 0;
-        for (int i = signers.nextAfter(-1); i >= 0; i = signers.nextAfter(i)) {
-            Signature signature = certificate.signatures().get(at++);
-            if (!votes.verify(set.validators().get(i).key(), message, signature)) {
-                return new Verdict.Invalid<>(
-                        PeerFault.INVALID_CERTIFICATE,
-                        "bad signature of validator " + i + " on " + certificate.subject());
-            }
-        }
-        return accepted(certificate);
+        List<Vote> all = certificate.votes();
+        return each(
+                all.size(),
+                index -> {
+                    Vote vote = all.get(index);
+                    return isSigned(vote, message, set)
+                            ? Optional.empty()
+                            : Optional.of(new Verdict.Invalid<>(
+                                    PeerFault.INVALID_CERTIFICATE,
+                                    "bad signature of validator "
+                                            + vote.validator().number() + " on " + certificate.subject()));
+                },
+                () -> accepted(certificate));
+    }
+
+    private boolean isSigned(Vote ofCertificate, byte[] message, ValidatorSet set) {
+        return votes.verify(set.get(ofCertificate.validator()).key(), message, ofCertificate.signature());
     }
 
     /** Checks that the signers are a quorum of a set. */
@@ -162,11 +202,6 @@ public final class Verifier {
                         "power " + set.powerOf(signers) + " of " + set.total() + " is not a quorum");
     }
 
-    /** Checks a transaction's chain, key and signature. */
-    public Verdict<Transaction> transaction(Transaction transaction) {
-        return transaction(transaction, known);
-    }
-
     /** Returns the number of a block's transactions that are not in the cache of valid ones. */
     int uncached(Block block) {
         return (int) block.transactions().stream()
@@ -174,7 +209,8 @@ public final class Verifier {
                 .count();
     }
 
-    private Verdict<Transaction> transaction(Transaction transaction, VerifiedTransactions cache) {
+    /** Checks a transaction's chain, key and signature. */
+    public Verdict<Transaction> transaction(Transaction transaction) {
         if (!transaction.chain().equals(chain)) {
             return new Verdict.Invalid<>(PeerFault.WRONG_CHAIN, transaction + " is for another chain");
         }
@@ -184,7 +220,7 @@ public final class Verifier {
         if (!hasValidSignature(transaction)) {
             return new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + transaction);
         }
-        cache.add(transaction);
+        known.add(transaction);
         return accepted(transaction);
     }
 
@@ -194,51 +230,41 @@ public final class Verifier {
      * signature.
      */
     public Verdict<CheckedBlock> block(Block block, EpochSets sets) {
-        // The transactions are not added to the cache. Anybody can make up a block, and its transactions must not push
-        // real ones out.
-        return block(block, sets.limits(block.header().epoch()), VerifiedTransactions.NONE);
+        Epoch epoch = block.header().epoch();
+        return sets.get(epoch).isEmpty() ? new Verdict.Undecided<>(epoch) : block(block, sets.limits(epoch));
     }
 
-    /** Checks a block of an unknown epoch in the same way, under the largest limits that any chain may have. */
+    /** Checks a block of this node's own store in the same way, under the largest limits that any chain may have. */
     public Verdict<CheckedBlock> block(Block block) {
-        return block(block, Parameters.MAX_LIMITS, VerifiedTransactions.NONE);
+        return block(block, Parameters.MAX_LIMITS);
     }
 
-    private Verdict<CheckedBlock> block(Block block, BlockLimits limits, VerifiedTransactions cache) {
+    /** Checks a block in the same way, under the given limits. */
+    Verdict<CheckedBlock> block(Block block, BlockLimits limits) {
         if (!block.header().chain().equals(chain)) {
             return new Verdict.Invalid<>(PeerFault.WRONG_CHAIN, block + " belongs to another chain");
         }
         if (limits.areExceededBy(block.header())) {
-            return accepted(new CheckedBlock(block, Optional.of(new Flaw.OverLimits())));
+            return flawed(block, new Flaw.OverLimits());
         }
         if (!block.bodyMatchesHeader()) {
             return new Verdict.Invalid<>(
                     PeerFault.INVALID_BLOCK, "the body of " + block + " does not match its header");
         }
-        return accepted(new CheckedBlock(block, flaw(block, cache)));
+        List<Transaction> body = block.transactions();
+        return each(
+                body.size(),
+                index -> transaction(body.get(index)) instanceof Verdict.Invalid<Transaction> invalid
+                                && invalid.peerFault() == PeerFault.INVALID_SIGNATURE
+                        ? Optional.of(flawed(block, new Flaw.BadSignature(index)))
+                        : Optional.empty(),
+                () -> body.stream().allMatch(transaction -> transaction.chain().equals(chain))
+                        ? accepted(CheckedBlock.good(block))
+                        : flawed(block, new Flaw.ForeignTransaction()));
     }
 
-    /** Checks a proposal: its leader's vote, then its block. */
-    public Verdict<CheckedProposal> proposal(Proposal proposal, EpochSets sets) {
-        // The limits are those of the vote's epoch, so that a header cannot get higher limits by naming another epoch.
-        BlockLimits limits = sets.limits(proposal.round().epoch());
-        return vote(proposal.vote(), sets)
-                .then(vote -> block(proposal.block(), limits, known))
-                .map(block -> new CheckedProposal(proposal, block.value()));
-    }
-
-    private Optional<Flaw> flaw(Block block, VerifiedTransactions cache) {
-        boolean foreign = false;
-        for (int i = 0; i < block.transactions().size(); i++) {
-            Verdict<Transaction> verdict = transaction(block.transactions().get(i), cache);
-            if (verdict instanceof Verdict.Invalid<Transaction> rejected) {
-                if (rejected.peerFault() == PeerFault.INVALID_SIGNATURE) {
-                    return Optional.of(new Flaw.BadSignature(i));
-                }
-                foreign = true;
-            }
-        }
-        return foreign ? Optional.of(new Flaw.ForeignTransaction()) : Optional.empty();
+    private static Verdict<CheckedBlock> flawed(Block block, Flaw flaw) {
+        return accepted(new CheckedBlock(block, Optional.of(flaw)));
     }
 
     /** Returns the maximum length of a transaction with evidence, in bytes. */
@@ -263,12 +289,10 @@ public final class Verifier {
                         PeerFault.INVALID_EVIDENCE, problem.get().message());
             }
         }
-        for (Vote vote : evidence.votes()) {
-            Verdict<Vote> checked = vote(vote, sets);
-            if (!(checked instanceof Verdict.Accepted<Vote>)) {
-                return checked.map(never -> evidence);
-            }
-        }
+        return votes(evidence.votes(), sets).then(valid -> claim(evidence, sets));
+    }
+
+    private Verdict<Evidence> claim(Evidence evidence, EpochSets sets) {
         if (evidence instanceof Evidence.InvalidHeader invalid
                 && !sets.limits(evidence.round().epoch()).areExceededBy(invalid.header())) {
             return new Verdict.Invalid<>(PeerFault.INVALID_EVIDENCE, "the header is within the limits");

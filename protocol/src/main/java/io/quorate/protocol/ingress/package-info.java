@@ -5,7 +5,7 @@
  *
  * <pre>
  *   ResponseFilter    drops blocks and snapshot data that were not requested
- *   Ingress           makes an {@code Input} of a message, or holds it until its epoch begins
+ *   Ingress           makes an {@code Input} of a message, and can pause between its signatures
  *   ProposalFilter    skips the body of a proposal that is outside the window, or one too many in its round
  *   MessageVerifier   chooses the parts of a message that must be verified
  *   TransactionAdmission  checks pending transactions, and decides who pays for that

@@ -300,16 +300,6 @@ public final class Isolation {
                         .isPresent();
     }
 
-    /** The number of pending transactions that are not of isolated members. */
-    public long countNotIsolated() {
-        if (suspects.values().stream().noneMatch(Suspect::isIsolated)) {
-            return mempool.count();
-        }
-        return mempool.entries().stream()
-                .filter(entry -> !isIsolated(entry.transaction().id()))
-                .count();
-    }
-
     /** The isolated members, at most 32 of them. */
     public List<Isolated> isolated() {
         return suspects.entrySet().stream()

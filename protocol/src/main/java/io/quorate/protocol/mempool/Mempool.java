@@ -347,4 +347,9 @@ public final class Mempool {
     public long bytes() {
         return bytes;
     }
+
+    /** Returns the pending transactions, oldest first. The pool must not change while the stream is used. */
+    public Stream<Transaction> transactions() {
+        return entries.values().stream().map(Entry::transaction);
+    }
 }

@@ -39,8 +39,11 @@ public interface Application {
      * order; the results name them. The block ends where the work would exceed the limit, but not before the first
      * transaction. It omits transactions whose execution shows that a used-up balance would have to pay for them, and
      * those of a member that has had its share of the work.
+     *
+     * @param workPerSource the most work that is such a share, which the last transaction of a source may exceed
      */
-    default Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
+    default Outcome propose(
+            MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
         return execute(parent, context, transactions);
     }
 

@@ -28,6 +28,8 @@ public sealed interface Timer {
 
         void onIdle();
 
+        void onGrace();
+
         void onRepeat();
 
         void onRecheck();
@@ -68,6 +70,14 @@ public sealed interface Timer {
         @Override
         public void accept(RoundVisitor visitor) {
             visitor.onIdle();
+        }
+    }
+
+    /** The grace period of the view is over: a leader that is awaited proposes even an empty block. */
+    record Grace(Round round) implements OfRound {
+        @Override
+        public void accept(RoundVisitor visitor) {
+            visitor.onGrace();
         }
     }
 

@@ -388,7 +388,7 @@ final class ConsensusEffects implements Effects {
 
     @Override
     public void requestBlock(BlockId block, Optional<ValidatorIndex> likely) {
-        fetcher.requestBlock(block, likely.flatMap(this::peer));
+        fetcher.requestBlock(block, state.get().round(), likely.flatMap(this::peer));
     }
 
     private Optional<PeerId> peer(ValidatorIndex validator) {
@@ -487,14 +487,30 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public boolean enter(Round round, ValidatorIndex leader, Optional<Certificate> by, List<Block> inFlight) {
+    public boolean enter(
+            Round round, ValidatorIndex leader, Optional<Certificate> by, List<Block> inFlight, BlockTime now) {
         observer.entered(round, leader, by);
-        return pool.enter(round, leader, current, inFlight);
+        return pool.enter(
+                round,
+                leader,
+                current,
+                inFlight,
+                BlockTime.max(now, state.get().head().header().time()));
+    }
+
+    @Override
+    public void pass(Round round, ValidatorIndex leader) {
+        peer(leader).ifPresent(peer -> pool.pass(peer, round));
     }
 
     @Override
     public Iterable<Transaction> pending() {
         return pool.pending();
+    }
+
+    @Override
+    public void dropPending(List<Transaction> transactions) {
+        pool.drop(transactions);
     }
 
     @Override

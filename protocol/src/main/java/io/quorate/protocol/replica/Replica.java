@@ -145,7 +145,7 @@ public final class Replica implements Ingress.Knowledge {
         EpochSets sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), config.genesis());
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
         this.signer = new EpochSigner(config.genesis().chain(), replicaPorts.keys(), outbox);
-        this.forwarder = new Forwarder(peers, outbox);
+        this.forwarder = new Forwarder(peers, outbox, replicaPorts.limits());
         this.pool = new TransactionPool(config.mempool(), replicaPorts, signer, forwarder, peers);
         this.evidenceGossip =
                 new EvidenceGossip(config.genesis().chain(), replicaPorts, journal, outbox, peers, forwarder, pool);
@@ -174,7 +174,8 @@ public final class Replica implements Ingress.Knowledge {
                 head.block(),
                 finalization);
         this.keyGuard = new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus);
-        this.requests = new RequestServer(peers, outbox, replicaPorts.store(), consensus, catchUp, statusGossip);
+        this.requests = new RequestServer(
+                replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks, statusGossip);
     }
 
     /**
@@ -409,7 +410,22 @@ public final class Replica implements Ingress.Knowledge {
         @Override
         public void onNewBlock(Content.NewBlock content) {
             boolean byId = ((Message.BlockResponse) received.message()).byId();
-            onBlockResponse(from, content.block(), content.finalization(), byId);
+            onBlockResponse(
+                    from,
+                    content.block().value().block(),
+                    content.finalization(),
+                    byId,
+                    () -> addBlock(content.block()));
+        }
+
+        @Override
+        public void onUnprovenBlock(Content.UnprovenBlock content) {
+            onBlockResponse(
+                    from,
+                    content.block(),
+                    content.finalization(),
+                    false,
+                    () -> replicaPorts.blockVerifier().verify(from, content.block()));
         }
 
         @Override
@@ -419,7 +435,7 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onKnownEvidence(Content.KnownEvidence content) {
-            onRepeatedEvidence(from, content.evidence());
+            requests.withinShare(from, () -> onRepeatedEvidence(from, content.evidence()));
         }
 
         @Override
@@ -435,11 +451,6 @@ public final class Replica implements Ingress.Knowledge {
         @Override
         public void onBlockRequested(Content.BlockRequested content) {
             requests.onBlockRequest(from, content.request());
-        }
-
-        @Override
-        public void onRangeRequested(Content.RangeRequested content) {
-            requests.onRangeRequest(from, content.request());
         }
 
         @Override
@@ -468,13 +479,13 @@ public final class Replica implements Ingress.Knowledge {
 
     /** Ends a step: makes its journal entries durable, and then sends its messages. */
     private void end() {
-        useProvenBlocks();
+        catchUp.verifyWanted(fetcher::expects, replicaPorts.blockVerifier());
         sendStatusToNewPeers();
-        // consensus.md, Admission: the outbox is released twice, so that the votes of this step do not wait while
+        // network.md, Scheduling: the outbox is released twice, so that the votes of this step do not wait while
         // transactions are prepared for forwarding.
         release();
         pool.flush(state(), consensus.awaitsProposal());
-        forwarder.flush(now, pool::isPending);
+        forwarder.flush(pool::isPending);
         release();
     }
 
@@ -639,6 +650,7 @@ public final class Replica implements Ingress.Knowledge {
     // ---- forwarding, certificates, blocks, transactions and evidence
 
     private void recordOwnVote(PeerId author, Vote vote) {
+
         peers.recordOwnVote(author, vote.subject());
         relay.onVote(author, vote.subject(), holder);
     }
@@ -737,10 +749,9 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    /** Handles a requested block, which comes with its finalization if the peer has one. */
+    /** Handles a requested block, which comes with its finalization if the peer has one, and runs {@code use} if consensus lacks it. */
     private void onBlockResponse(
-            PeerId from, Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization, boolean byId) {
-        Block body = block.value().block();
+            PeerId from, Block body, Optional<Verified<Certificate>> finalization, boolean byId, Runnable use) {
         // A block that was requested by id need not be final. A peer claims finality only for a block that it sends for
         // a height.
         boolean byHeight = !byId && catchUp.expects(from, body);
@@ -757,9 +768,9 @@ public final class Replica implements Ingress.Knowledge {
                 .ifPresent(certificate -> onCertificate(from, certificate));
         boolean named = fetcher.expects(body.id());
         if (named) {
-            addBlock(block);
+            use.run();
         } else if (byHeight) {
-            catchUp.keep(block, head());
+            catchUp.keep(body, head());
         }
         if (byHeight) {
             catchUp.onDelivered(body, head().height(), named);
@@ -770,18 +781,6 @@ public final class Replica implements Ingress.Knowledge {
         return block.height().number() - head().height().number() > MAX_UNTRUSTED_BLOCKS_AHEAD
                 && peers.validator(from, set()).isEmpty()
                 && !consensus.holdsAllUpTo(block.header().parent());
-    }
-
-    /**
-     * Hands consensus the downloaded blocks that a certificate or a descendant now names by hash. Until then they were
-     * only a peer's claim.
-     */
-    private void useProvenBlocks() {
-        Optional<Verified<CheckedBlock>> next = catchUp.take(fetcher::expects);
-        while (next.isPresent()) {
-            addBlock(next.get());
-            next = catchUp.take(fetcher::expects);
-        }
     }
 
     private void addBlock(Verified<CheckedBlock> verified) {
@@ -825,8 +824,8 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void notifyPending() {
-        if (consensus.reactsToPending() && pool.hasNew(state(), consensus::inFlight)) {
-            consensus.onPending();
+        if (consensus.reactsToPending() && pool.hasNew()) {
+            consensus.onTransactions(pool.isNewPending(consensus.inFlight(), time()));
         }
     }
 
@@ -843,9 +842,7 @@ public final class Replica implements Ingress.Knowledge {
      * Pools verified evidence. The votes and certificates in it are valid, so they are also handled like any others.
      */
     private void onEvidence(PeerId from, Verified<Evidence> evidence) {
-        if (!evidenceGossip.add(evidence.value(), Optional.of(from), state())) {
-            requests.chargeDuplicate(from);
-        }
+        evidenceGossip.add(evidence.value(), Optional.of(from), state());
         if (evidence.value() instanceof Evidence.ConflictingVotes votes) {
             onVote(from, Verified.trusted(votes.first()));
             onVote(from, Verified.trusted(votes.second()));
@@ -856,13 +853,10 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * Handles evidence that ingress did not verify, because its offence was known. It counts against the sender's
-     * quota. If the offence has been forgotten since, the evidence is verified now.
+     * Handles evidence that ingress did not verify, because its offence was known. It counts against the sender's share. If the offence has been forgotten since, the evidence is verified now.
      */
     private void onRepeatedEvidence(PeerId from, Evidence evidence) {
-        if (!requests.tryChargeDuplicate(from)) {
-            return;
-        }
+
         if (evidenceGossip.knows(evidence)) {
             evidenceGossip.onRepeated(from, evidence);
             return;
@@ -962,7 +956,7 @@ public final class Replica implements Ingress.Knowledge {
 
     private void tick() {
         replicaPorts.timers().arm(new Timer.Tick(), TICK);
-        requests.onTick();
+
         // consensus.md, Fetch: the fetcher gives up a request after some attempts. The tick makes consensus ask again,
         // because a replica that is still in an old epoch may get no other input.
         consensus.onTick();
@@ -1051,6 +1045,11 @@ public final class Replica implements Ingress.Knowledge {
     @Override
     public BlockTime time() {
         return BlockTime.max(now, head().header().time());
+    }
+
+    /** Returns the height of the last final block. */
+    public Height height() {
+        return head().height();
     }
 
     /** Returns the entries that the journal must keep. This may be called only between two steps. */

@@ -2,8 +2,10 @@ package io.quorate.protocol.replica;
 
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.consensus.GuardedApplication;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.BlockVerifier;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
@@ -14,11 +16,14 @@ import java.util.Optional;
 /**
  * The implementations of network, timers, storage and application that a replica uses.
  *
+ * @param limits what the replica may spend on each peer
  * @param keys the keys of its votes; none for a full node
  * @param account the key that signs its own transactions; empty if it submits no evidence
  */
 public record ReplicaPorts(
         Network network,
+        PeerLimits limits,
+        BlockVerifier blockVerifier,
         Timers timers,
         BlockStore store,
         SigningJournal journal,

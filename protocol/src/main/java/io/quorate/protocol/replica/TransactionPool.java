@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -47,6 +46,9 @@ final class TransactionPool {
 
     /** A pending transaction stays if its member's balance refills within this time. */
     private static final Duration MAX_WAIT_FOR_BALANCE = Duration.ofSeconds(2);
+
+    /** A transaction that expires within this time may have expired when it reaches a leader whose clock is ahead. */
+    private static final Duration MIN_LIFETIME = Duration.ofSeconds(5);
 
     private static final int MAX_STALE_COUNT = Limits.MAX_FORWARDED;
 
@@ -138,26 +140,25 @@ final class TransactionPool {
         var unused = add(Verified.trusted(transaction), Optional.empty(), state, now);
     }
 
-    /**
-     * Returns whether this step has added a transaction that the current leader should propose. A transaction in a
-     * block that is not final yet does not count. Nor does one that the leader sent itself: the leader may have dropped
-     * it since, and it is not sent back, so it must not start the timers of the view (consensus.md, Idle). The next
-     * leader gets it.
-     */
-    boolean hasNew(ConsensusState state, Supplier<List<Block>> inFlight) {
-        if (added.isEmpty()) {
-            return false;
-        }
-        Optional<PeerId> leader = peers.of(state.leader(), state.epoch().set());
-        Set<TransactionId> waiting = new LinkedHashSet<>();
-        for (NewTransaction one : added) {
-            if (one.from().isEmpty() || !one.from().equals(leader)) {
-                waiting.add(one.transaction().id());
-            }
-        }
-        inFlight.get().forEach(block -> block.transactions().forEach(each -> waiting.remove(each.id())));
-        waiting.removeIf(isolation::isIsolated);
-        return !waiting.isEmpty();
+    /** Returns whether this step has added a transaction. */
+    boolean hasNew() {
+        return !added.isEmpty();
+    }
+
+    /** Returns whether a transaction that this step has added starts the timers. */
+    boolean isNewPending(List<Block> inFlight, BlockTime now) {
+        return anyAwaitsProposal(added.stream().map(NewTransaction::transaction), inFlight, now);
+    }
+
+    /** consensus.md, Idle: a transaction counts only if a leader can propose it, so that its sender pays for the block. */
+    private boolean anyAwaitsProposal(Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
+        Set<TransactionId> proposed = new LinkedHashSet<>();
+        inFlight.forEach(block -> block.transactions().forEach(each -> proposed.add(each.id())));
+        BlockTime soon = now.plus(MIN_LIFETIME);
+        return transactions.anyMatch(each -> !proposed.contains(each.id())
+                && each.expiry().isAfter(soon)
+                && !isolation.isIsolated(each.id())
+                && checks.checkInclusion(now, each).isEmpty());
     }
 
     /**
@@ -182,11 +183,17 @@ final class TransactionPool {
             recipients.forEach(peer -> forward(peer, one.transaction()));
             if (leader.isPresent() && !leader.equals(one.from())) {
                 forward(leader.get(), one.transaction());
-                forwarder.pass(leader.get(), state.round());
-                forwardedIn = state.round();
             }
         }
+        // A leader that has sent the transaction itself gets a pass too, because it may have dropped it since.
+        leader.ifPresent(peer -> pass(peer, state.round()));
         added.clear();
+    }
+
+    /** Queues the pass of a round for its leader. */
+    void pass(PeerId leader, Round round) {
+        forwarder.pass(leader, round);
+        forwardedIn = round;
     }
 
     private void forward(PeerId peer, Transaction transaction) {
@@ -221,23 +228,16 @@ final class TransactionPool {
      * Tells the leader of a view that was just entered whether transactions are pending, and returns whether there are
      * any.
      */
-    boolean enter(Round round, ValidatorIndex leader, ValidatorSet set, List<Block> inFlight) {
+    boolean enter(Round round, ValidatorIndex leader, ValidatorSet set, List<Block> inFlight, BlockTime now) {
         // consensus.md, Mempool: a pending transaction is passed to each new leader until it is final.
         viewsEntered++;
-        long waiting = isolation.countNotIsolated();
-        for (Block block : inFlight) {
-            for (Transaction transaction : block.transactions()) {
-                waiting -= mempool.contains(transaction.id()) && !isolation.isIsolated(transaction.id()) ? 1 : 0;
-            }
-        }
-        if (waiting <= 0) {
+        if (!anyAwaitsProposal(mempool.transactions(), inFlight, now)) {
             return false;
         }
         Optional<PeerId> direct = peers.of(leader, set);
         if (direct.isPresent()) {
             stale().forEach(transaction -> forward(direct.get(), transaction));
-            forwarder.pass(direct.get(), round);
-            forwardedIn = round;
+            pass(direct.get(), round);
         } else if (!isOwn(leader, set)) {
             sendStaleToNextPeer();
         }
@@ -306,18 +306,16 @@ final class TransactionPool {
 
     private void dropUselessEvidence(BlockTime time) {
         Application application = replicaPorts.application();
-        Set<TransactionId> useless = new LinkedHashSet<>();
+        List<Transaction> useless = new ArrayList<>();
         for (Transaction transaction : pending()) {
             if (application.isAccusation(transaction)
                     && application
                             .checkAdmission(replicaPorts.store().state(), time, transaction)
                             .isPresent()) {
-                useless.add(transaction.id());
+                useless.add(transaction);
             }
         }
-        mempool.remove(List.copyOf(useless));
-        own.keySet().removeAll(useless);
-        added.removeIf(one -> useless.contains(one.transaction().id()));
+        drop(useless);
     }
 
     /** Removes a transaction that cannot be executed, and refuses it from now on. */
@@ -326,9 +324,16 @@ final class TransactionPool {
             banned.remove(banned.keySet().iterator().next());
         }
         banned.put(transaction.id(), transaction.expiry());
-        mempool.remove(List.of(transaction.id()));
-        own.remove(transaction.id());
-        added.removeIf(one -> one.transaction().id().equals(transaction.id()));
+        drop(List.of(transaction));
+    }
+
+    /** Removes transactions, which may be submitted again. */
+    void drop(List<Transaction> transactions) {
+        Set<TransactionId> ids = new LinkedHashSet<>();
+        transactions.forEach(transaction -> ids.add(transaction.id()));
+        mempool.remove(List.copyOf(ids));
+        own.keySet().removeAll(ids);
+        added.removeIf(one -> ids.contains(one.transaction().id()));
     }
 
     void expire(BlockTime time) {

@@ -1,6 +1,6 @@
 package io.quorate.protocol.sync;
 
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.None;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -8,31 +8,31 @@ import io.quorate.protocol.codec.SnapshotContent.Part;
 import io.quorate.protocol.codec.SnapshotContent.Query;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.Request;
-import io.quorate.protocol.gossip.ServingQuota;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.Scheduler;
+import io.quorate.protocol.limits.ServingRates;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateRange;
-import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Serves snapshots to peers, within the quota of each. It holds the newest snapshot, and older ones under a lease that each
+ * Serves snapshots to peers, within the share of each. It holds the newest snapshot, and older ones under a lease that each
  * request renews. {@link Retention} keeps the blocks after all of them.
  *
  * <p>A deterministic step machine, owned by one thread. Damaged data fails only the request that reads it.
@@ -44,21 +44,17 @@ public final class SnapshotServer implements AutoCloseable {
     private static final int MAX_LEASE_TICKS = 60 * LEASE_TICKS;
     /** Beyond this number the oldest snapshot is dropped, if possible one that no trusted peer has leased. */
     private static final int MAX_SNAPSHOTS = 4;
-    /** The fixed cost of a request, expressed in bytes. */
-    private static final int REQUEST_COST_BYTES = 16 * 1024;
-    /** A short reply is expensive if its range has many deleted entries. Untrusted peers get a third of a core. */
-    private static final long NANOS_PER_BYTE = 20;
 
     private final BlockStore store;
     private final SnapshotProver prover;
     private final SnapshotLayout layout;
     private final int partBytes;
     private final Network network;
-    private final Predicate<PeerId> trusted;
-    private final LongSupplier cpuNanos;
-    private final Map<PeerId, Optional<PublicKey>> connected = new TreeMap<>();
+    private final PeerLimits limits;
+    private final ServingRates rates;
+    private final Scheduler<Runnable> requests;
     private final TreeMap<Height, Held> snapshots = new TreeMap<>();
-    private final ServingQuota quota = new ServingQuota();
+
     private Height newest = Height.ZERO;
     private long ticks;
 
@@ -77,26 +73,17 @@ public final class SnapshotServer implements AutoCloseable {
         }
     }
 
-    /**
-     * Creates a server without snapshots.
-     *
-     * @param trusted whether a peer is a validator or reserved; all others share one quota
-     * @param cpuNanos the processor time of the owning thread
-     */
+    /** Creates a server without snapshots. */
     public SnapshotServer(
-            SyncConfig config,
-            BlockStore store,
-            SnapshotLayout layout,
-            Network network,
-            Predicate<PeerId> trusted,
-            LongSupplier cpuNanos) {
+            SyncConfig config, BlockStore store, SnapshotLayout layout, Network network, PeerLimits limits) {
         this.store = store;
         this.prover = new SnapshotProver(store, config.genesis());
         this.layout = layout;
         this.partBytes = config.partBytes();
         this.network = network;
-        this.trusted = trusted;
-        this.cpuNanos = cpuNanos;
+        this.limits = limits;
+        this.rates = new ServingRates(limits.tree());
+        this.requests = new Scheduler<>(rates::waitNanos);
     }
 
     /** Takes over the state after a block that {@link SnapshotPolicy} chose, and closes it in the end. */
@@ -124,20 +111,17 @@ public final class SnapshotServer implements AutoCloseable {
         return snapshots.keySet().stream().findFirst();
     }
 
-    /** Takes one input: a change of connections, a snapshot message from {@code Ingress}, or a tick. Ignores replies. */
+    /** Takes one input: a snapshot message from {@code Ingress}, or a tick. Ignores all others. */
     public void step(Input input) {
-        if (input instanceof Input.Connected peer) {
-            connected.put(peer.peer(), peer.validator());
-        } else if (input instanceof Input.Disconnected peer) {
-            connected.remove(peer.peer());
-        } else if (input instanceof Input.Fired) {
+        if (input instanceof Input.Fired) {
             ticks++;
-            quota.refill(connected::containsKey);
+
             expire();
         } else if (input instanceof Input.Received received
                 && received.content() instanceof Input.Content.Snapshot snapshot) {
             onMessage(received.from(), snapshot.content());
         }
+        answerDue();
     }
 
     private List<Held> superseded() {
@@ -171,31 +155,36 @@ public final class SnapshotServer implements AutoCloseable {
         }
     }
 
-    /** A request over the quota is dropped, and the peer retries. */
+    /** A request waits until its peer's share allows an answer. If too many wait, it is dropped, and the peer retries. */
     private void serve(PeerId peer, Supplier<SnapshotContent> reply) {
-        // A request can overtake the notification of its connection, which names the validator to charge.
-        boolean isTrusted = connected.containsKey(peer) && trusted.test(peer);
-        // All nodes of a validator share one account, so that a new node key does not clear its debt.
-        PeerId account = connected
-                .getOrDefault(peer, Optional.empty())
-                .filter(key -> isTrusted)
-                .map(key -> new PeerId("validator " + key.address()))
-                .orElse(peer);
-        if (quota.tryCharge(account, isTrusted, REQUEST_COST_BYTES)) {
-            long before = cpuNanos.getAsLong();
-            byte[] bytes;
-            try {
-                bytes = SnapshotContent.encode(reply.get());
-            } catch (StorageException e) {
-                // The store reports the damage, and the peer turns to another server.
-                quota.charge(account, isTrusted, (cpuNanos.getAsLong() - before) / NANOS_PER_BYTE);
-                return;
-            }
-            quota.charge(account, isTrusted, Math.max(bytes.length, (cpuNanos.getAsLong() - before) / NANOS_PER_BYTE));
-            if (bytes.length <= SnapshotMessage.MAX_BYTES) {
-                network.send(peer, new SnapshotMessage(bytes));
-            }
+        ResourceScope scope = limits.sender(peer);
+        requests.add(new Scheduler.Task<>(
+                scope,
+                limits.tree().capacity(Resource.QUEUED_REQUESTS),
+                1,
+                () -> answer(peer, scope, reply),
+                () -> {}));
+    }
+
+    private void answerDue() {
+        for (var next = requests.poll(); next.isPresent(); next = requests.poll()) {
+            rates.answer(next.get().scope(), next.get().work());
         }
+    }
+
+    private void answer(PeerId peer, ResourceScope scope, Supplier<SnapshotContent> reply) {
+        // The store reports any damage, and the peer turns to another server.
+        Optional<byte[]> bytes = BlockStore.ifReadable(() -> Optional.of(SnapshotContent.encode(reply.get())));
+        if (bytes.isPresent() && bytes.get().length <= SnapshotMessage.MAX_BYTES) {
+            SnapshotMessage message = new SnapshotMessage(bytes.get());
+            rates.sent(scope, MessageSize.of(message));
+            network.send(peer, message);
+        }
+    }
+
+    /** Returns whether requests are waiting, so that the next tick must not be left out. */
+    public boolean hasWaitingRequests() {
+        return !requests.isEmpty();
     }
 
     private Reply reply(PeerId peer, Query query) {
@@ -229,7 +218,7 @@ public final class SnapshotServer implements AutoCloseable {
         Optional<Held> found = Optional.ofNullable(snapshots.get(height));
         found.ifPresent(held -> {
             held.leasedUntil = ticks + LEASE_TICKS;
-            if (trusted.test(peer)) {
+            if (limits.connection(peer).isValidator()) {
                 held.leasedByTrustedUntil = held.leasedUntil;
             }
         });

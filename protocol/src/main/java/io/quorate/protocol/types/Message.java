@@ -125,6 +125,12 @@ public sealed interface Message {
         /** The answer ends with the block whose body makes all bodies together reach this many bytes. */
         public static final int MAX_BYTES = 512 * 1024;
 
+        /** The maximum number of blocks in an answer. */
+        public static final int MAX_BLOCKS = 64;
+
+        /** The answer also ends at this length of its certificates, so that it fits into the send queue of any peer. */
+        public static final int MAX_CERTIFICATE_BYTES = 1280 * 1024;
+
         @Override
         public MessageKind kind() {
             return MessageKind.RANGE_REQUEST;

@@ -15,13 +15,17 @@ import org.junit.jupiter.api.Test;
 class ActivityTrackerTest {
     private static final ValidatorIndex SILENT = new ValidatorIndex(3);
 
-    private final ActivityTracker activity = new ActivityTracker(ValidatorSet.of(IntStream.range(0, 4)
-            .mapToObj(i -> {
-                byte[] key = new byte[32];
-                key[0] = (byte) i;
-                return new Validator(PublicKey.of(key), new VotingPower(1));
-            })
-            .toList()));
+    private final ActivityTracker activity = new ActivityTracker(set(0, 1, 2, 3));
+
+    private static ValidatorSet set(int... keys) {
+        return ValidatorSet.of(IntStream.of(keys)
+                .mapToObj(i -> {
+                    byte[] key = new byte[32];
+                    key[0] = (byte) i;
+                    return new Validator(PublicKey.of(key), new VotingPower(1));
+                })
+                .toList());
+    }
 
     private void hearOthers(long view) {
         for (int i = 0; i < 3; i++) {
@@ -83,5 +87,25 @@ class ActivityTrackerTest {
         activity.recordActivity(new ValidatorIndex(4_000), new View(1));
 
         assertThat(activity.isSilent(SILENT, new View(50))).isFalse();
+    }
+
+    @Test
+    void aSilentKeyStaysSilentInTheNextEpochWhereverItsPlaceIsAndANewKeyIsNot() {
+        hearOthers(20);
+
+        ActivityTracker next = activity.inNextEpoch(set(3, 0, 1, 2, 9), new View(21));
+
+        assertThat(IntStream.range(0, 5).filter(index -> next.isSilent(new ValidatorIndex(index), new View(1))))
+                .containsExactly(0);
+    }
+
+    @Test
+    void theViewsOfShortEpochsAddUp() {
+        hearOthers(6);
+
+        ActivityTracker next = activity.inNextEpoch(set(0, 1, 2, 3), new View(7));
+
+        assertThat(next.isSilent(SILENT, new View(4))).isFalse();
+        assertThat(next.isSilent(SILENT, new View(5))).isTrue();
     }
 }

@@ -29,6 +29,7 @@ class BlockBudgetTest {
     private final BlockBudget budget =
             new BlockBudget(Duration.ofMillis(DELTA), new BlockLimits(1 << 20, MAX_TRANSACTIONS));
     private int view;
+    private long work;
 
     private void proposeFull(Outcome outcome, int millis) {
         propose(true, outcome, millis);
@@ -46,7 +47,7 @@ class BlockBudgetTest {
     private void propose(BlockBudget.StopReason end, Outcome outcome, int millis) {
         view++;
         Round round = Round.of(1, view);
-        budget.proposed(round, new BlockTime(1_000), end);
+        budget.proposed(round, new BlockTime(1_000), end, work);
         Subject subject = outcome == Outcome.NULLIFIED
                 ? Subject.nullify(round)
                 : Subject.notarize(round, new View(view - 1), new BlockId(Sha256.hash(new byte[] {1})));
@@ -157,5 +158,18 @@ class BlockBudgetTest {
 
         budget.setOpenViews(0);
         assertThat(budget.bytes()).isEqualTo(usual / 2);
+    }
+
+    @Test
+    void theWorkOfASourceFollowsWhatWasNotarizedInTimeWhateverTheSize() {
+        proposeFull(Outcome.NOTARIZED, 1);
+        assertThat(budget.workPerSource()).isEqualTo(25_000_000);
+
+        work = 100_000_000;
+        propose(false, Outcome.NOTARIZED, DELTA);
+        assertThat(budget.workPerSource()).isEqualTo(150_000_000);
+
+        propose(false, Outcome.NULLIFIED, 1);
+        assertThat(budget.workPerSource()).isEqualTo(50_000_000);
     }
 }

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.BlockMemory;
-import io.quorate.protocol.ingress.CheckedBlock;
-import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,7 +113,7 @@ class CatchUpTest {
 
         deliver(1, 0);
         assertThat(catchUp.target(Height.ZERO, SET)).isEmpty();
-        assertThat(catchUp.take(block(1).id()::equals)).isPresent();
+        assertThat(verified(catchUp, block(1).id()::equals)).isPresent();
 
         assertThat(catchUp.target(new Height(1), SET)).contains(new Height(64));
         assertThat(catchUp.credibleTarget(new Height(1), SET)).isEmpty();
@@ -130,10 +130,9 @@ class CatchUpTest {
         deliver(1, 0);
         deliver(2, 0);
 
-        assertThat(catchUp.take(samples.blockId()::equals)).isEmpty();
-        assertThat(catchUp.take(block(2).id()::equals).map(one -> one.value().block()))
-                .contains(block(2));
-        assertThat(catchUp.take(block(2).id()::equals)).isEmpty();
+        assertThat(verified(catchUp, samples.blockId()::equals)).isEmpty();
+        assertThat(verified(catchUp, block(2).id()::equals)).contains(block(2));
+        assertThat(verified(catchUp, block(2).id()::equals)).isEmpty();
     }
 
     @Test
@@ -245,7 +244,7 @@ class CatchUpTest {
     }
 
     private void deliver(Block block, long head) {
-        catchUp.keep(Verified.trusted(CheckedBlock.good(block)), block(head));
+        catchUp.keep(block, block(head));
         catchUp.onDelivered(block, new Height(head), false);
     }
 
@@ -429,12 +428,18 @@ class CatchUpTest {
     @Test
     void blocksThatExceedTheMemoryForDownloadsAreDropped() {
         CatchUp small = new CatchUp(peers, network, new MemoryBlockStore(), Optional.empty(), 100_000);
+        PeerId ahead = new PeerId("ahead");
+        ValidatorSet set = ValidatorSet.of(List.of(new Validator(PublicKey.of(new byte[32]), new VotingPower(1))));
+        peers.connected(ahead, Optional.empty());
+        peers.record(
+                ahead, new Status(Round.of(1, 201), new Height(200), Round.of(1, 200), List.of(), Signers.none(1)));
+        small.onTick(Height.ZERO, set);
         for (long height = 1; height <= 200; height++) {
-            small.keep(Verified.trusted(CheckedBlock.good(block(height))), block(0));
+            small.keep(block(height), block(0));
         }
 
-        assertThat(small.take(block(1).id()::equals)).isPresent();
-        assertThat(small.take(block(200).id()::equals)).isEmpty();
+        assertThat(verified(small, block(1).id()::equals)).isPresent();
+        assertThat(verified(small, block(200).id()::equals)).isEmpty();
     }
 
     private void claims(PeerId peer, long height) {
@@ -450,5 +455,11 @@ class CatchUpTest {
             chain.add(samples.block(last.height().next(), last.id(), List.of()));
         }
         return chain.get((int) height);
+    }
+
+    private static Optional<Block> verified(CatchUp from, Predicate<BlockId> wanted) {
+        List<Block> blocks = new ArrayList<>();
+        from.verifyWanted(wanted, (peer, block) -> blocks.add(block));
+        return blocks.stream().findFirst();
     }
 }

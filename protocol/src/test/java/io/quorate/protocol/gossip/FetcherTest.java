@@ -45,7 +45,7 @@ class FetcherTest {
 
     @Test
     void aBlockIsRequestedAfterAGracePeriodForItsProposal() {
-        fetcher.requestBlock(block(1), Optional.of(B));
+        fetcher.requestBlock(block(1), Round.of(1, 1), Optional.of(B));
         assertThat(network.sent).isEmpty();
         assertThat(armed).containsExactly(GRACE);
 
@@ -65,7 +65,7 @@ class FetcherTest {
 
     @Test
     void peersAreAskedInTurn() {
-        fetcher.requestBlock(block(1), Optional.empty());
+        fetcher.requestBlock(block(1), Round.of(1, 1), Optional.empty());
 
         fetcher.onTimer();
         fetcher.onTimer();
@@ -75,7 +75,7 @@ class FetcherTest {
 
     @Test
     void receivedItemsAreNotRequestedAgain() {
-        fetcher.requestBlock(block(1), Optional.empty());
+        fetcher.requestBlock(block(1), Round.of(1, 1), Optional.empty());
         fetcher.requestCertificates(Round.of(1, 5), Optional.empty());
         network.sent.clear();
 
@@ -92,11 +92,11 @@ class FetcherTest {
      */
     @Test
     void theParentOfARequestedBlockIsRequestedAtOnce() {
-        fetcher.requestBlock(block(3), Optional.empty());
+        fetcher.requestBlock(block(3), Round.of(1, 1), Optional.empty());
         fetcher.onTimer();
         network.sent.clear();
 
-        fetcher.requestBlock(block(2), Optional.empty());
+        fetcher.requestBlock(block(2), Round.of(1, 1), Optional.empty());
         fetcher.obtained(block(3), block(2));
 
         assertThat(network.messages()).containsExactly(new Message.BlockRequest(block(2)));
@@ -109,8 +109,8 @@ class FetcherTest {
 
     @Test
     void theParentOfAnUnrequestedBlockGetsTheGracePeriod() {
-        fetcher.requestBlock(block(3), Optional.empty());
-        fetcher.requestBlock(block(2), Optional.empty());
+        fetcher.requestBlock(block(3), Round.of(1, 1), Optional.empty());
+        fetcher.requestBlock(block(2), Round.of(1, 1), Optional.empty());
         fetcher.obtained(block(3), block(2));
 
         assertThat(network.sent).isEmpty();
@@ -131,7 +131,7 @@ class FetcherTest {
     @Test
     void oneTimerServesAllRequests() {
         for (int i = 0; i < 10; i++) {
-            fetcher.requestBlock(block(i), Optional.empty());
+            fetcher.requestBlock(block(i), Round.of(1, 1), Optional.empty());
         }
 
         assertThat(armed).hasSize(1);
@@ -139,7 +139,7 @@ class FetcherTest {
 
     @Test
     void requestsEndAfterManyFailures() {
-        fetcher.requestBlock(block(1), Optional.empty());
+        fetcher.requestBlock(block(1), Round.of(1, 1), Optional.empty());
 
         for (int i = 0; i < 1_000; i++) {
             fetcher.onTimer();
@@ -153,11 +153,11 @@ class FetcherTest {
     void unanswerableRequestsDoNotBlockANewOne() {
         // A Byzantine validator may vote for two non-existent blocks in each view of the window.
         for (int i = 0; i < 1_000; i++) {
-            fetcher.requestBlock(block(i), Optional.of(A));
+            fetcher.requestBlock(block(i), Round.of(1, 1), Optional.of(A));
         }
         network.sent.clear();
 
-        fetcher.requestBlock(block(5_000), Optional.of(B));
+        fetcher.requestBlock(block(5_000), Round.of(1, 1), Optional.of(B));
         fetcher.onTimer();
 
         assertThat(fetcher.expects(block(5_000))).isTrue();
@@ -169,7 +169,7 @@ class FetcherTest {
     void withoutPeersRequestsWaitForOne() {
         peers.disconnected(A);
         peers.disconnected(B);
-        fetcher.requestBlock(block(1), Optional.empty());
+        fetcher.requestBlock(block(1), Round.of(1, 1), Optional.empty());
         fetcher.onTimer();
         assertThat(network.sent).isEmpty();
 
@@ -189,7 +189,7 @@ class FetcherTest {
             peers.connected(new PeerId("a" + i), Optional.empty());
         }
         peers.connected(VALIDATOR, Optional.empty());
-        fetcher.requestBlock(block(1), Optional.empty());
+        fetcher.requestBlock(block(1), Round.of(1, 1), Optional.empty());
 
         fetcher.onTimer();
 
@@ -202,7 +202,7 @@ class FetcherTest {
         for (int i = 0; i < 25; i++) {
             peers.connected(new PeerId("untrusted" + i), Optional.empty());
         }
-        fetcher.requestBlock(block(1), Optional.empty());
+        fetcher.requestBlock(block(1), Round.of(1, 1), Optional.empty());
         fetcher.onTimer();
         peers.connected(VALIDATOR, Optional.empty());
 

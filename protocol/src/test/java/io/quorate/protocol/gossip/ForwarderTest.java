@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
-import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,8 +25,8 @@ class ForwarderTest {
     private final RecordingNetwork network = new RecordingNetwork();
     private final Set<TransactionId> settled = new HashSet<>();
     private final Peers peers = new Peers();
-    private final Forwarder forwarder = new Forwarder(peers, network);
-    private BlockTime now = new BlockTime(1_000_000);
+    private final Forwarder forwarder = new Forwarder(peers, network, PeerLimits.ofValidators(() -> this.nanos));
+    private long nanos;
 
     ForwarderTest() {
         peers.connected(BOB, Optional.empty());
@@ -38,8 +37,8 @@ class ForwarderTest {
     }
 
     private void flushAfter(long millis) {
-        now = new BlockTime(now.millis() + millis);
-        forwarder.flush(now, id -> !settled.contains(id));
+        nanos += millis * 1_000_000;
+        forwarder.flush(id -> !settled.contains(id));
     }
 
     /** Queues 12 MB of one member, and sends as much as the burst allows. */
@@ -71,9 +70,9 @@ class ForwarderTest {
 
         for (long millis = 0; forwarded().size() < flood.size(); millis += 10) {
             long withoutTheLast = sent().subList(0, sent().size() - 1).stream()
-                    .mapToLong(LinkBudget::cost)
+                    .mapToLong(Forwarder::cost)
                     .sum();
-            assertThat(withoutTheLast).isLessThan(LinkBudget.BURST_BYTES + millis * LinkBudget.BYTES_PER_MILLI);
+            assertThat(withoutTheLast).isLessThan((2 << 20) + millis * 8 * 1024);
             assertThat(millis).isLessThan(10_000);
             flushAfter(10);
         }
@@ -123,16 +122,5 @@ class ForwarderTest {
         flushAfter(10_000);
 
         assertThat(sent()).isEmpty();
-    }
-
-    @Test
-    void aClockThatIsSetBackNeitherRefillsNorBlocksTheBudget() {
-        saturate();
-        network.sent.clear();
-
-        flushAfter(-Duration.ofMinutes(10).toMillis());
-        assertThat(sent()).isEmpty();
-        flushAfter(200);
-        assertThat(sent()).isNotEmpty();
     }
 }

@@ -20,7 +20,6 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerFault;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -179,15 +178,6 @@ class EvidenceVerifierTest {
     void theBodyOfABlockOverTheLimitsIsNotChecked() {
         Block over = block(List.of(transaction(1, true)), 4);
         assertThat(checked(over).isOverLimits()).isTrue();
-        Proposal proposal = new Proposal(over, notarize(over));
-        assertThat(verifier.proposal(proposal, SETS))
-                .isInstanceOfSatisfying(
-                        Verdict.Accepted.class,
-                        accepted -> assertThat(
-                                        ((CheckedProposal) accepted.verified().value())
-                                                .block()
-                                                .isOverLimits())
-                                .isTrue());
     }
 
     private CheckedBlock checked(Block block) {

@@ -55,7 +55,8 @@ class ResponseFilterTest {
 
         assertThat(acceptedBlocks(CHARLIE, 1, 64)).isEqualTo(64);
         assertThat(acceptedBlocks(BOB, 1, 64)).isEqualTo(64);
-        assertThat(accepted(BOB, 1, block(70))).isEqualTo(1);
+        assertThat(accepted(BOB, 1, new Message.BlockResponse(block(70).block(), Optional.empty(), true)))
+                .isEqualTo(1);
         assertThat(network.penalized).isEmpty();
         assertThat(network.sent).hasSize(3);
 
@@ -130,5 +131,14 @@ class ResponseFilterTest {
         }
 
         assertThat(acceptedBlocks(BOB, 1, 8)).isZero();
+    }
+
+    /** The body of an answer by id is verified at once, so a block of a range must not pass as one. */
+    @Test
+    void aRangeRequestAdmitsNoAnswerById() {
+        filter.send(BOB, new Message.RangeRequest(new Height(1), 64));
+
+        assertThat(filter.admit(BOB, new Message.BlockResponse(block(1).block(), Optional.empty(), true)))
+                .isFalse();
     }
 }

@@ -164,7 +164,8 @@ class IsolationTest {
         Transaction write = add("acme");
 
         assertThat(next()).containsExactlyInAnyOrder(revocation, write);
-        assertThat(isolation.countNotIsolated()).isEqualTo(2);
+        assertThat(mempool.transactions().filter(each -> !isolation.isIsolated(each.id())))
+                .hasSize(2);
     }
 
     @Test

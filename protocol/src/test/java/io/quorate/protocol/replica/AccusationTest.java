@@ -548,7 +548,7 @@ class AccusationTest {
     void repeatedEvidenceUsesUpTheSendersQuota() {
         Solo solo = replica(chain);
         solo.propose(red, 1, 0);
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i <= Solo.ANSWERS_AT_ONCE; i++) {
             solo.from(2, new Message.EvidenceMessage(conflict(3)));
         }
         solo.sent.clear();

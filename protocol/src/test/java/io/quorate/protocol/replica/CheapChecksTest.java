@@ -79,11 +79,38 @@ class CheapChecksTest {
 
     @Test
     void aLaggingReplicaTakesAProposalWhoseCertificateProvesItsView() {
-        long view = chain.leader(500) == solo.self ? 502 : 500;
+        long view = chain.leader(50) == solo.self ? 52 : 50;
+
         solo.from(other, proposal(chain.leader(view), view, block(0), nullification(view - 1)));
 
         assertThat(solo.round()).isEqualTo(Solo.round(view));
         assertThat(solo.replica().holds(block(0).id())).isTrue();
+    }
+
+    @Test
+    void beyondTheWindowTheLeaderIsUnknownSoItsBlockIsFetchedAfterwards() {
+        long view = chain.leader(500) == solo.self ? 502 : 500;
+
+        solo.from(other, proposal(chain.leader(view), view, block(0), nullification(view - 1)));
+
+        assertThat(solo.replica().holds(block(0).id())).isFalse();
+        assertThat(solo.fire(Timer.Fetch.class).sent(Message.BlockRequest.class))
+                .containsExactly(new Message.BlockRequest(block(0).id()));
+    }
+
+    @Test
+    void aBlockIsNotFetchedForVotesThatMayAllBeByzantine() {
+        int[] voters = IntStream.range(0, 7)
+                .filter(index -> index != leader && index != solo.self)
+                .toArray();
+        Subject subject = Solo.notarizes(1, 0, block(0));
+
+        assertThat(solo.votes(subject, voters[0], voters[1])
+                        .fire(Timer.Fetch.class)
+                        .sent(Message.BlockRequest.class))
+                .isEmpty();
+        assertThat(solo.votes(subject, voters[2]).fire(Timer.Fetch.class).sent(Message.BlockRequest.class))
+                .hasSize(1);
     }
 
     @Test
@@ -194,16 +221,27 @@ class CheapChecksTest {
     @Test
     void aNewNodeKeyDoesNotRenewAValidatorsServingQuota() {
         Message request = new Message.BlockRequest(chain.root.id());
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < 2 * Solo.ANSWERS_AT_ONCE; i++) {
             solo.from(other, request);
         }
-        assertThat(solo.sent(Message.BlockResponse.class)).hasSizeBetween(1, 1_999);
+        assertThat(solo.sent(Message.BlockResponse.class)).hasSize(Solo.ANSWERS_AT_ONCE);
         solo.sent.clear();
 
         PeerId second = new PeerId("second node key");
         solo.step(
                 new Input.Connected(second, Optional.of(TestChain.signer(other).publicKey())));
         solo.from(second, request);
+
+        assertThat(solo.sent(Message.BlockResponse.class)).isEmpty();
+    }
+
+    @Test
+    void fiveHundredStatusesAtOnceUseUpTheirSendersShare() {
+        for (int i = 0; i <= 500; i++) {
+            solo.status(other, Solo.round(1), 0, Solo.round(0));
+        }
+
+        solo.from(other, new Message.BlockRequest(chain.root.id()));
 
         assertThat(solo.sent(Message.BlockResponse.class)).isEmpty();
     }

@@ -25,12 +25,12 @@ class EmptyBlocksTest {
             .orElseThrow();
 
     /** A replica in a view, after an empty final block in each earlier one. */
-    private Solo after(int view, long millisApart) {
+    private Solo after(int view) {
         assertThat(view).isGreaterThan(20);
         Solo solo = new Solo(chain, SELF).start();
         Block head = chain.root;
         for (int earlier = 1; earlier < view; earlier++) {
-            head = chain.block(head, earlier, earlier * millisApart);
+            head = chain.block(head, earlier, 1_000 + earlier);
             solo.clock = head.header().time();
             solo.propose(head, earlier, earlier - 1).certify(Solo.finalizes(earlier, earlier - 1, head), 1, 2, 3);
         }
@@ -48,21 +48,28 @@ class EmptyBlocksTest {
     }
 
     @Test
-    void atTheUsualRateAPassWithoutATransactionGetsAnEmptyBlock() {
-        assertThat(proposals(pass(after(own, 500)))).isNotEmpty();
+    void aPassWithoutATransactionGetsAnEmptyBlockAfterTheGracePeriod() {
+        Solo solo = after(own);
+        solo.clock = solo.clock.plus(Duration.ofMillis(100));
+
+        assertThat(proposals(pass(solo))).isEmpty();
+        assertThat(solo.delays)
+                .containsEntry(
+                        new Timer.Grace(solo.round()), Solo.delta().dividedBy(2).minusMillis(100));
+        assertThat(proposals(solo.fire(Timer.Grace.class))).hasSize(1);
     }
 
     @Test
-    void afterTooManyEmptyBlocksTheLeaderWaitsTheIntervalDespiteAPass() {
-        Solo solo = pass(after(own, 1));
-        assertThat(proposals(solo)).isEmpty();
+    void withoutAPassTheLeaderWaitsTheInterval() {
+        Solo solo = after(own);
 
-        assertThat(proposals(solo.fire(Timer.Idle.class))).isNotEmpty();
+        assertThat(proposals(solo.fire(Timer.Grace.class))).isEmpty();
+        assertThat(proposals(solo.fire(Timer.Idle.class))).hasSize(1);
     }
 
     @Test
     void aWaitingLeaderProposesATransactionAtOnce() {
-        Solo solo = pass(after(own, 1));
+        Solo solo = pass(after(own));
 
         pass(solo, chain.transaction(1));
 
@@ -70,17 +77,28 @@ class EmptyBlocksTest {
     }
 
     @Test
-    void aValidatorDoesNotExpectAnEarlyProposalFromALeaderThatMayWait() {
-        Solo usual = after(own - 1, 500);
-        Solo hurried = after(own - 1, 1);
+    void aPendingTransactionStartsTheTimersHoweverManyBlocksWereEmpty() {
+        Solo solo = after(own - 1);
 
-        for (Solo solo : List.of(usual, hurried)) {
-            solo.armed.clear();
-            solo.from(1, new Message.TransactionsMessage(Optional.empty(), List.of(chain.transaction(1))));
-            solo.from(2, new Message.TransactionsMessage(Optional.empty(), List.of(chain.transaction(2))));
-        }
+        solo.from(1, new Message.TransactionsMessage(Optional.empty(), List.of(chain.transaction(1))));
 
-        assertThat(usual.armed).anyMatch(Timer.Leader.class::isInstance);
-        assertThat(hurried.armed).noneMatch(Timer.Leader.class::isInstance);
+        assertThat(solo.delays)
+                .containsEntry(new Timer.Leader(solo.round()), Solo.delta().multipliedBy(2));
+    }
+
+    @Test
+    void aTransactionWhoseBlockIsNotarizedButNotFinalStartsTheTimersAfterTheGracePeriod() {
+        Solo solo = new Solo(chain, SELF).start();
+        Solo leader = new Solo(chain, chain.leader(1)).start();
+        leader.from(SELF, new Message.TransactionsMessage(Optional.empty(), List.of(chain.transaction(1))));
+        Block block =
+                leader.sent(Message.ProposalMessage.class).get(0).proposal().block();
+
+        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), 1, 2, 3).fire(Timer.Grace.class);
+
+        assertThat(solo.delays)
+                .containsEntry(new Timer.Leader(Solo.round(2)), Solo.delta().multipliedBy(2));
+        assertThat(solo.sent(Message.TransactionsMessage.class))
+                .containsExactly(new Message.TransactionsMessage(Optional.of(Solo.round(2)), List.of()));
     }
 }

@@ -250,7 +250,7 @@ class HostileInputTest {
             solo.from(1, new Message.RangeRequest(new Height(1), 64));
         }
 
-        assertThat(solo.sent(Message.BlockResponse.class)).hasSizeBetween(512, 1_088);
+        assertThat(solo.sent(Message.BlockResponse.class)).hasSize(Solo.ANSWERS_AT_ONCE);
     }
 
     @Test
@@ -264,7 +264,7 @@ class HostileInputTest {
             untrustedPeers.forEach(untrusted -> solo.from(untrusted, new Message.RangeRequest(new Height(1), 64)));
         }
 
-        assertThat(solo.sent(Message.BlockResponse.class)).hasSizeLessThan(1_088 + 20 * 64);
+        assertThat(solo.sent(Message.BlockResponse.class)).hasSizeLessThanOrEqualTo(Solo.ANSWERS_AT_ONCE);
         assertThat(servedTo()).containsAll(untrustedPeers);
         solo.from(1, new Message.RangeRequest(new Height(1), 64));
         solo.from(1, new Message.RangeRequest(new Height(1), 64));

@@ -10,6 +10,7 @@ import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Query;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.ingress.Ingress;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Head;
@@ -42,6 +43,7 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VotingPower;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -174,7 +176,9 @@ class KeyRotationTest {
     @Test
     void aForgedLateVoteIsCheckedOnceAndEntersNoProof() {
         runEpochs(5, subject -> {});
-        finalizeBlock(false); // the late votes of an epoch's first view are verified at once
+        // The late votes of an epoch's first view are verified at once, and so is the first vote after a long silence.
+        Subject first = finalizeBlock(false);
+        node.votes(first.as(VoteKind.NOTARIZE), LEFT_OUT);
         Subject subject = finalizeBlock(false);
         int before = scheme.checks;
 
@@ -377,7 +381,8 @@ class KeyRotationTest {
                     throw new AssertionError(method + " is not needed for a query");
                 });
         SyncConfig config = new SyncConfig(chain.genesis, SyncConfig.History.KEEP, Optional.empty(), Optional.empty());
-        try (SnapshotServer server = new SnapshotServer(config, store, unused, node, peer -> true, () -> 0)) {
+        try (SnapshotServer server =
+                new SnapshotServer(config, store, unused, node, PeerLimits.ofValidators(() -> 0))) {
             server.add(store.head().orElseThrow(), store.sortedState());
             Query query = new Query(head, epoch, trusted, Height.ZERO, true);
             server.step(Ingress.snapshot(Solo.peer(1), new SnapshotMessage(SnapshotContent.encode(query))));

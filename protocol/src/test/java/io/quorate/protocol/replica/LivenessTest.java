@@ -272,7 +272,7 @@ class LivenessTest {
     /** An old block may need several reads of the disk, however short it is. The replica's thread waits for them. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void untrustedPeersGetFewStoredBlocksInATick(boolean byHeight) {
+    void anUntrustedPeerGetsStoredBlocksWithinItsShare(boolean byHeight) {
         Block block = chain.block(chain.root, 1, 1_000);
         Solo one = new Solo(chain, 0).start().propose(block, 1, 0).certify(finalizes(1, 0, block), 1, 2, 3);
         PeerId untrusted = new PeerId("untrusted");
@@ -280,11 +280,13 @@ class LivenessTest {
         Message request =
                 byHeight ? new Message.RangeRequest(block.height(), 1) : new Message.BlockRequest(chain.root.id());
 
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < Solo.ANSWERS_AT_ONCE; i++) {
             one.from(untrusted, request);
         }
 
-        assertThat(one.sent(Message.BlockResponse.class)).hasSizeBetween(1, 64);
+        assertThat(one.sent(Message.BlockResponse.class))
+                .as("half of the burst is kept for other peers")
+                .hasSize(Solo.ANSWERS_AT_ONCE / 2 + 1);
     }
 
     /** After a long time without finality, the blocks that it lacks have no finalization of their own. */

@@ -205,6 +205,7 @@ class SenderRightsTest {
         usedUp.put("acme", solo.replica().time().plus(Duration.ofSeconds(30)));
         usedUp.put("bolt", solo.replica().time().plus(Duration.ofSeconds(1)));
         nullifyFirstView(solo);
+        solo.fire(Timer.Idle.class);
 
         assertThat(proposed(solo)).isEmpty();
         assertThat(solo.fire(Timer.Tick.class).replica().pending()).containsExactly(soon);

@@ -1,11 +1,16 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.WorkClocks;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
@@ -17,6 +22,7 @@ import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.VotingKeys;
+import io.quorate.protocol.scheduling.RangeServer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
@@ -43,8 +49,10 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +66,9 @@ import java.util.stream.IntStream;
  * which timers fire, and reads the replica's actions as lines of text.
  */
 final class Solo implements Network {
+    /** The answers that a peer gets before the clock advances, if they take no time (network.md, Serving). */
+    static final int ANSWERS_AT_ONCE = 5_001;
+
     final TestChain chain;
     final int self;
     final MemoryBlockStore store = new MemoryBlockStore();
@@ -98,6 +109,14 @@ final class Solo implements Network {
     MempoolConfig mempool = new MempoolConfig(10_000, 16 << 20, 10_000);
     int refusals;
     BlockTime clock = new BlockTime(1_000);
+    /** The monotonic clock, which advances with each tick. */
+    private long nanos;
+
+    private final Map<PeerId, Optional<PublicKey>> peerKeys = new TreeMap<>();
+
+    private final PeerLimits limits = new PeerLimits(new LimitTree(WorkClocks.of(() -> nanos)), this::scope);
+    private final RangeServer ranges = new RangeServer(store, () -> replica().height(), this, limits);
+    private final Deque<Map.Entry<PeerId, Block>> wantedBlocks = new ArrayDeque<>();
     private final Verifier verifier;
     private Optional<Ingress> ingress = Optional.empty();
     private final TreeMap<BlockId, String> names = new TreeMap<>();
@@ -130,6 +149,8 @@ final class Solo implements Network {
     Solo start() {
         ReplicaPorts replicaPorts = new ReplicaPorts(
                 this,
+                limits,
+                (from, block) -> wantedBlocks.add(Map.entry(from, block)),
                 (timer, delay) -> {
                     armed.add(timer);
                     delays.put(timer, delay);
@@ -217,7 +238,36 @@ final class Solo implements Network {
     }
 
     void step(Input... inputs) {
+        for (Input input : inputs) {
+            if (input instanceof Input.Connected connected) {
+                peerKeys.put(connected.peer(), connected.validator());
+            }
+        }
         replica().step(clock, List.of(inputs)::forEach);
+        runWorkers();
+    }
+
+    /** Does the work that a node does outside the replica's thread. */
+    private void runWorkers() {
+        while (!wantedBlocks.isEmpty()) {
+            Map.Entry<PeerId, Block> wanted = wantedBlocks.remove();
+            Optional<Input> verified = ingress.orElseThrow()
+                    .receive(wanted.getKey(), new Message.BlockResponse(wanted.getValue(), Optional.empty(), true));
+            replica().step(clock, verified::ifPresent);
+        }
+        for (var next = ranges.queue().poll();
+                next.isPresent();
+                next = ranges.queue().poll()) {
+            next.get().work().run().run();
+        }
+    }
+
+    /** A peer belongs to the validator whose key it has proved, or else to the public. */
+    private ResourceScope scope(PeerId peer) {
+        return peerKeys.getOrDefault(peer, Optional.empty())
+                .map(key -> ResourceScope.validatorOf(key.toHex()))
+                .orElseGet(() -> ResourceScope.publicHost(peer.text(), "host"))
+                .connection(peer.text());
     }
 
     /** Delivers a message from a validator's node, with the same checks as in a real node. */
@@ -238,7 +288,12 @@ final class Solo implements Network {
         } else if (message instanceof Message.BlockResponse blockResponse) {
             trace.add("> block " + name(blockResponse.block().id()));
         }
-        ingress.orElseThrow().receive(peer, message).ifPresent(this::step);
+        if (message instanceof Message.RangeRequest request) {
+            ranges.receive(peer, request);
+            runWorkers();
+        } else {
+            ingress.orElseThrow().receive(peer, message).ifPresent(this::step);
+        }
         return this;
     }
 
@@ -290,6 +345,7 @@ final class Solo implements Network {
         if (!due.isEmpty()) {
             trace.add("> timer " + kind.getSimpleName());
             Timer last = due.get(due.size() - 1);
+            nanos += last instanceof Timer.Tick ? Replica.TICK.toNanos() : 0;
             step(new Input.Fired(last));
         }
         return this;

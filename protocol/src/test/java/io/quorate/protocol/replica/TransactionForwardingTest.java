@@ -100,29 +100,17 @@ class TransactionForwardingTest {
                 .containsExactly(new Message.TransactionsMessage(Optional.of(round(2)), List.of()));
     }
 
+    /** Otherwise a leader could keep the timers from starting by being the first to relay each transaction. */
     @Test
-    void theLeaderIsTriggeredThoughItAlreadySentATransactionItself() {
-        Solo solo = new Solo(chain, follower).start();
-        solo.from(leader, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 1))));
-        assertThat(transactionsSentTo(solo, leader)).isEmpty();
-
-        submit(solo, 2);
-
-        assertThat(transactionsSentTo(solo, leader))
-                .hasSize(1)
-                .allMatch(message -> message.round().equals(Optional.of(round(1))));
-    }
-
-    @Test
-    void transactionsFromTheLeaderItselfStartNoTimers() {
+    void aTransactionFromTheLeaderItselfStartsTheTimersAndCausesAnEmptyPass() {
         Solo solo = new Solo(chain, follower).start();
         solo.armed.clear();
 
         solo.from(leader, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 1))));
-        assertThat(solo.armed).isEmpty();
 
-        solo.from(chain.leader(2), new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 2))));
         assertThat(solo.armed).containsExactly(new Timer.Leader(round(1)), new Timer.ViewEnd(round(1)));
+        assertThat(transactionsSentTo(solo, leader))
+                .containsExactly(new Message.TransactionsMessage(Optional.of(round(1)), List.of()));
     }
 
     @Test
@@ -168,22 +156,12 @@ class TransactionForwardingTest {
     }
 
     @Test
-    void aTriggeredLeaderProposesAtOnceEvenAnEmptyBlock() {
-        Solo solo = new Solo(chain, leader).start();
-
-        solo.from(follower, new Message.TransactionsMessage(Optional.of(round(1)), List.of()));
-
-        assertThat(solo.sent(Message.ProposalMessage.class)).hasSize(1);
-    }
-
-    @Test
     void anEarlyTriggerTakesEffectWhenTheLeaderEntersTheView() {
         Solo solo = new Solo(chain, chain.leader(2)).start();
         solo.from(follower, new Message.TransactionsMessage(Optional.of(round(2)), List.of()));
         assertThat(solo.sent(Message.ProposalMessage.class)).isEmpty();
 
-        solo.certify(nullifies(1), others(solo));
-
+        solo.certify(nullifies(1), others(solo)).fire(Timer.Grace.class);
         assertThat(solo.sent(Message.ProposalMessage.class)).hasSize(1);
     }
 
@@ -365,7 +343,7 @@ class TransactionForwardingTest {
         Round waiting = solo.replica().snapshot().round();
 
         solo.clock = solo.clock.plus(Duration.ofMinutes(31));
-        solo.fire(Timer.Leader.class);
+        solo.fire(Timer.Leader.class).fire(Timer.Idle.class);
 
         assertThat(solo.replica().snapshot().round().isAfter(waiting)).isTrue();
         assertThat(solo.replica().pending()).isEmpty();
@@ -393,6 +371,7 @@ class TransactionForwardingTest {
         checks.set(0);
         solo.clock = solo.clock.plus(Duration.ofMillis(1));
         submit(solo, 1);
+        solo.fire(Timer.Idle.class);
 
         assertThat(solo.replica().snapshot().round().isAfter(before)).isTrue();
         assertThat(solo.replica().pending()).hasSize(1);
@@ -414,7 +393,7 @@ class TransactionForwardingTest {
         next.application = failingAt("propose");
         next.start();
         next.step(new Input.Submitted(vouchedFor(poison, late)));
-        assertThat(proposed(next).transactions()).isEmpty();
+        assertThat(proposed(next.fire(Timer.Grace.class)).transactions()).containsExactly(late);
         assertThat(next.replica().pending()).containsExactly(late);
         next.from(follower, new Message.TransactionsMessage(Optional.empty(), List.of(poison)));
         assertThat(next.replica().pending()).containsExactly(late);
@@ -579,7 +558,8 @@ class TransactionForwardingTest {
         Solo solo = new Solo(chain, leader);
         solo.application = new LogApplication() {
             @Override
-            public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
+            public Outcome propose(
+                    MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
                 return execute(parent, context, transactions.subList(0, 1));
             }
         };

@@ -37,6 +37,7 @@ public final class Adversaries {
             case REPLAY -> new Replayer();
             case FUTURE_SPAM -> new FutureSpammer();
             case SIGNATURE_FLOOD -> new SignatureFlooder();
+            case SABOTAGE -> new Saboteur();
             case FRAME -> new VoteForger();
             case HALF -> sending(StatelessAttacks::voteToOneHalf);
             // It changes no message. The cluster runs a second node with the same key.
@@ -56,7 +57,8 @@ public final class Adversaries {
 
     private static List<Adversary> switchable() {
         return Stream.of(BehaviorKind.values())
-                .filter(kind -> kind != BehaviorKind.CHAMELEON && kind != BehaviorKind.TWINS)
+                .filter(kind ->
+                        kind != BehaviorKind.CHAMELEON && kind != BehaviorKind.TWINS && kind != BehaviorKind.SABOTAGE)
                 .map(Adversaries::of)
                 .toList();
     }

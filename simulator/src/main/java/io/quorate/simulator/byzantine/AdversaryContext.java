@@ -53,13 +53,13 @@ public final class AdversaryContext {
     /** Executes blocks on the state of its own node. */
     public interface BlockExecutor {
         /** Cannot execute blocks. */
-        BlockExecutor NONE = (parent, proposer) -> Optional.empty();
+        BlockExecutor NONE = (parent, proposer, body) -> Optional.empty();
 
         /**
-         * Executes an empty block. Empty unless the parent is the last finalized block of the node and of the current
+         * Executes a block with the time of its parent. Empty unless the parent is the last finalized block of the node and of the current
          * epoch.
          */
-        Optional<Execution> executeEmpty(BlockHeader parent, ValidatorIndex proposer);
+        Optional<Execution> execute(BlockHeader parent, ValidatorIndex proposer, List<Transaction> body);
     }
 
     /** Creates a Byzantine validator that cannot execute blocks. */
@@ -98,9 +98,9 @@ public final class AdversaryContext {
         this.executor = executor;
     }
 
-    /** Executes an empty block on a parent, if it can. */
-    Optional<Execution> executeEmpty(BlockHeader parent, ValidatorIndex proposer) {
-        return executor.executeEmpty(parent, proposer);
+    /** Executes a block with the time  of its parent, if it can. */
+    Optional<Execution> execute(BlockHeader parent, ValidatorIndex proposer, List<Transaction> body) {
+        return executor.execute(parent, proposer, body);
     }
 
     int self() {
@@ -168,9 +168,9 @@ public final class AdversaryContext {
     }
 
     /** A transaction signed with the key of its own account. */
-    Transaction transaction(long salt, BlockTime expiry, byte[] operation) {
+    Transaction transaction(long salt, BlockTime expiry, byte[]... operations) {
         Transaction.Draft draft = new Transaction.Draft(
-                chain, account.publicKey(), new Transaction.Salt(self, salt), expiry, List.of(operation));
+                chain, account.publicKey(), new Transaction.Salt(self, salt), expiry, List.of(operations));
         return draft.signed(account.sign(draft.signingBytes()));
     }
 

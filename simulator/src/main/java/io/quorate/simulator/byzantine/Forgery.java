@@ -10,10 +10,13 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +35,8 @@ final class Forgery {
     /** The contents of a block, to be changed. */
     private static final class Draft {
         private final BlockHeader honest;
+        private Epoch epoch;
+        private Height height;
         private ValidatorIndex proposer;
         private BlockTime time;
         private int transactionCount;
@@ -44,6 +49,8 @@ final class Forgery {
 
         Draft(Block block) {
             this.honest = block.header();
+            this.epoch = honest.epoch();
+            this.height = honest.height();
             this.proposer = honest.proposer();
             this.time = honest.time();
             this.transactionCount = honest.transactionCount();
@@ -60,8 +67,8 @@ final class Forgery {
                     new BlockHeader(
                             honest.version(),
                             honest.chain(),
-                            honest.epoch(),
-                            honest.height(),
+                            epoch,
+                            height,
                             honest.parent(),
                             proposer,
                             time,
@@ -86,6 +93,14 @@ final class Forgery {
     /** An equally valid block that differs only in its time. */
     static Block twin(Block block) {
         return changed(block, draft -> draft.time = new BlockTime(draft.time.millis() + 1));
+    }
+
+    /** The block at another position. */
+    static Block at(Block block, Epoch epoch, Height height) {
+        return changed(block, draft -> {
+            draft.epoch = epoch;
+            draft.height = height;
+        });
     }
 
     /** The block with a wrong state root. */
@@ -152,8 +167,16 @@ final class Forgery {
      * chain is valid.
      */
     static Block empty(AdversaryContext self, Block instead, BlockHeader parent) {
-        Optional<Execution> execution =
-                self.executeEmpty(parent, instead.header().proposer());
+        return childOf(parent, instead, self.execute(parent, instead.header().proposer(), List.of()));
+    }
+
+    /** A valid block with this body, if the Byzantine validator can execute it on the parent. */
+    static Optional<Block> valid(AdversaryContext self, Block instead, BlockHeader parent, List<Transaction> body) {
+        return self.execute(parent, instead.header().proposer(), body)
+                .map(execution -> withBody(childOf(parent, instead, Optional.of(execution)), body));
+    }
+
+    private static Block childOf(BlockHeader parent, Block instead, Optional<Execution> execution) {
         BlockHeader header = instead.header();
         return Block.of(
                 new BlockHeader(
@@ -168,7 +191,7 @@ final class Forgery {
                         0,
                         0,
                         MerkleTree.root(List.of()),
-                        MerkleTree.root(List.of()),
+                        TransactionResult.root(execution.map(Execution::results).orElse(List.of())),
                         execution.map(Execution::stateRoot).orElse(parent.stateRoot()),
                         header.validators(),
                         execution.map(result -> result.next().hash()).orElse(header.validators())),

@@ -265,6 +265,11 @@ public final class Checker {
         invalid(node, round, block, reason);
     }
 
+    /** Returns the leaders of a recent round and of the rounds that were entered after it, in order. */
+    public List<Integer> leadersFrom(Round first) {
+        return proposalCheck.leadersFrom(first);
+    }
+
     /** Records the leader of a round. */
     public void led(Round round, int leader) {
         if (!agreementLost) {

@@ -83,6 +83,10 @@ public enum Invariant {
     PROPAGATION("certificates or blocks propagate too slowly", false),
     /** On a healthy network of honest nodes no view is skipped while its leader is up. */
     NO_SPURIOUS_TIMEOUT("a view was nullified on a healthy network", false),
+    /** On a timely network, whatever Byzantine validators do, an honest transaction is final within a stated number of Deltas. */
+    TIMELY_FINALITY("an honest transaction takes too long on a timely network", false),
+    /** In an epoch in which the network is timely, no honest validator loses reputation. */
+    REPUTATION("an honest validator loses reputation on a timely network", false),
     /** After the network heals, new blocks become final. */
     LIVENESS("finality does not resume after the network healed", false);
 

@@ -1,6 +1,7 @@
 package io.quorate.simulator.check;
 
 import io.quorate.protocol.types.Round;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
@@ -32,6 +33,10 @@ final class ProposalCheck {
     /** The node that leads a round, if it is known. */
     Optional<Integer> leader(Round round) {
         return Optional.ofNullable(leaders.get(round));
+    }
+
+    List<Integer> leadersFrom(Round first) {
+        return List.copyOf(leaders.tailMap(first).values());
     }
 
     /** Whether a node is known to lead a round. */

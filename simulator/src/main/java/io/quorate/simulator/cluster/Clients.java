@@ -269,6 +269,13 @@ final class Clients {
         return given;
     }
 
+    /** Submits a write of an honest member to a node, once. */
+    TransactionId submitProbe(SimulatedNode node) {
+        Transaction probe = transaction(member.operator(), put(name("probe"), "x"));
+        submit(probe, node);
+        return probe.id();
+    }
+
     SimulatedNode randomNode() {
         return world.machine(random.below(scenario.nodes()));
     }

@@ -103,7 +103,7 @@ final class Connections implements Network {
     private void transmit(SimulatedNode to, Message message) {
         node.disk().pass();
         if (node.isHonest()) {
-            linkBudgets.sent(to.number(), message, node.clock().at(world.queue().now()));
+            linkBudgets.sent(to.number(), message, node.cores().nowMicros());
         }
         node.byzantineBehavior()
                 .ifPresentOrElse(

@@ -47,8 +47,8 @@ final class DeterminismCheck extends SharedGenesis {
     }
 
     @Override
-    public Outcome propose(MerkleState parent, BlockContext block, List<Transaction> transactions) {
-        return check(parent, block, transactions, super.propose(parent, block, transactions));
+    public Outcome propose(MerkleState parent, BlockContext block, List<Transaction> transactions, long workPerSource) {
+        return check(parent, block, transactions, super.propose(parent, block, transactions, workPerSource));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.protocol.gossip.LinkBudget;
-import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.types.Message;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
@@ -10,18 +9,21 @@ import java.util.TreeMap;
 
 /** Checks that what one node forwards to each peer stays within the budget of their link (network.md, Link budgets). */
 final class LinkBudgetCheck {
+    private static final long BYTES_PER_MILLI = 8 * 1024;
+    private static final long BURST_BYTES = 2 << 20;
+
     private final int node;
     private final Map<Integer, Debt> debts = new TreeMap<>();
 
-    /** What the link has carried beyond its refill, as of a time of the sender's clock. */
-    private record Debt(long bytes, BlockTime at) {}
+    /** What the link has carried beyond its refill, as of a time in microseconds. */
+    private record Debt(long bytes, long at) {}
 
     LinkBudgetCheck(int node) {
         this.node = node;
     }
 
-    /** @param now the sender's clock */
-    void sent(int to, Message message, BlockTime now) {
+    /** @param now the time in microseconds */
+    void sent(int to, Message message, long now) {
         boolean forOthers = message instanceof Message.EvidenceMessage
                 || (message instanceof Message.TransactionsMessage batch
                         && !batch.transactions().isEmpty());
@@ -29,15 +31,14 @@ final class LinkBudgetCheck {
             return;
         }
         Debt last = debts.getOrDefault(to, new Debt(0, now));
-        // A clock that jumps back and then runs on refills the budget for the same time twice.
-        long elapsed = Math.abs(now.millis() - last.at().millis());
-        long before = Math.max(0, last.bytes() - elapsed * LinkBudget.BYTES_PER_MILLI);
-        if (before >= LinkBudget.BURST_BYTES) {
+        // The refill is rounded up.
+        long before = Math.max(0, last.bytes() - ((now - last.at()) * BYTES_PER_MILLI + 999) / 1_000);
+        if (before > BURST_BYTES) {
             throw new Violation(
                     Invariant.LINK_BUDGET,
                     "node " + node + " forwards to node " + to + " although it is " + before + " bytes over the rate");
         }
-        debts.put(to, new Debt(before + LinkBudget.cost(message), now));
+        debts.put(to, new Debt(before + Forwarder.cost(message), now));
     }
 
     /** A new connection has a new budget. */

@@ -9,7 +9,7 @@ import io.quorate.simulator.scenario.Scenario;
 import java.util.Optional;
 
 /**
- * The last phase of a run: all nodes are up on a healthy network, and for a few views everything must happen in time.
+ * A late phase of a run: all nodes are up on a healthy network, and for a few views everything must happen in time.
  */
 final class LivenessPhase {
     private static final long VIEWS = 8;
@@ -41,7 +41,7 @@ final class LivenessPhase {
      * a start until others have reported its earlier votes. A node that was no validator when it started asks for these
      * votes when an epoch makes it one.
      */
-    private void awaitAllNodes() {
+    void awaitAllNodes() {
         if (allAreUp()) {
             return;
         }
@@ -72,7 +72,7 @@ final class LivenessPhase {
         }
     }
 
-    private boolean allAreUp() {
+    boolean allAreUp() {
         return world.honest().stream().allMatch(SimulatedNode::takesPart);
     }
 
@@ -101,7 +101,8 @@ final class LivenessPhase {
     private ProgressCheck newProgressCheck() {
         Scenario scenario = world.scenario();
         long delta = 1_000 * scenario.chain().deltaMillis();
-        long delay = SimulatedNetwork.slowestMicros(scenario.conditions().delays());
+        long delay =
+                SimulatedNetwork.slowestMicros(scenario.conditions().delays()) + TimelyPhase.computingMicros(scenario);
         // consensus.md, Relay and Fetch: the announcement, the request and the certificate; then the block, requested
         // from one peer after the other. A false announcement postpones the request by a measured round trip, and a
         // finalization may follow its notarization by two delays.

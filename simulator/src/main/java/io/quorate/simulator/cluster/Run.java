@@ -174,7 +174,9 @@ public final class Run {
         world.clients().stop();
         penaltyCheck.awaitEvidence();
         penaltyCheck.awaitPenalties();
-        new LivenessPhase(world).run();
+        LivenessPhase liveness = new LivenessPhase(world);
+        liveness.run();
+        new TimelyPhase(world, liveness).run();
     }
 
     /**

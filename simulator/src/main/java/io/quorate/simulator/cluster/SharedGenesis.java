@@ -44,8 +44,9 @@ public class SharedGenesis implements Application {
     }
 
     @Override
-    public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
-        return application.propose(parent, context, transactions);
+    public Outcome propose(
+            MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
+        return application.propose(parent, context, transactions, workPerSource);
     }
 
     @Override

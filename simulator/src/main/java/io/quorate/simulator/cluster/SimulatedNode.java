@@ -3,15 +3,19 @@ package io.quorate.simulator.cluster;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.evidence.Offence;
+import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.ResponseFilter;
 import io.quorate.protocol.ingress.Verified;
+import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.memory.Killed;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
-import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.port.Timer;
@@ -78,8 +82,11 @@ final class SimulatedNode {
     private final ReplicaObserver replicaObserver;
     private final LostVotes lostVotes;
     private final SignerLink signerLink;
-    private final StepInputs inputs;
-    private final MessageIntake intake;
+    private final VirtualCores cores;
+    private final SeededRandom wakeDelays;
+    /** The place of this node in the limits of its peers. */
+    private final ResourceScope scope;
+
     private final Optional<SimulatedSync> sync;
 
     /** What it runs instead of {@link #application} until it gets the upgrade. */
@@ -89,6 +96,9 @@ final class SimulatedNode {
     private boolean holdsLaterKey;
     private UnaryOperator<ReplicaConfig> options = config -> config;
     private Optional<Replica> replica = Optional.empty();
+    private Optional<VirtualThreads> threads = Optional.empty();
+    private ResponseFilter responses;
+    private long busyMicros;
     private int incarnation;
     private int ticks;
     private long syncMicros;
@@ -131,8 +141,11 @@ final class SimulatedNode {
                 this::header);
         this.connections = new Connections(world, this, prerequisites, resendCheck, lostVotes);
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
-        this.inputs = new StepInputs(world, this);
-        this.intake = new MessageIntake(world, this, connections, expectedEvidence, inputs);
+        this.cores = new VirtualCores(world, this, adversaries.isEmpty());
+        this.wakeDelays = SeededRandom.of(seed, "pauses " + number);
+        this.busyMicros = world.scenario().busyMicros();
+        this.scope = ResourceScope.validatorOf("member " + validator).connection(id.text());
+        this.responses = new ResponseFilter(connections);
         this.byzantineBehavior = adversaries.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ByzantineBehavior(adversaryContext(), adversaries));
@@ -161,10 +174,11 @@ final class SimulatedNode {
                 world.keys().of(validator).operator(),
                 SeededRandom.of(world.scenario().seed(), "liar " + number),
                 connections::sendForged,
-                this::executeEmpty);
+                this::execute);
     }
 
-    private Optional<Application.Execution> executeEmpty(BlockHeader parent, ValidatorIndex proposer) {
+    private Optional<Application.Execution> execute(
+            BlockHeader parent, ValidatorIndex proposer, List<Transaction> body) {
         return store.head()
                 .filter(head -> head.block().id().equals(parent.id())
                         && head.epoch().epoch().equals(parent.epoch()))
@@ -175,7 +189,7 @@ final class SimulatedNode {
                         head.epoch().set(),
                         proposer,
                         false))
-                .map(context -> application.execute(store.state(), context, List.of()))
+                .map(context -> application.execute(store.state(), context, body))
                 .filter(Application.Execution.class::isInstance)
                 .map(Application.Execution.class::cast);
     }
@@ -341,6 +355,20 @@ final class SimulatedNode {
         return clock;
     }
 
+    VirtualCores cores() {
+        return cores;
+    }
+
+    /** Whether other programs keep its replica from running as soon as it is woken. */
+    boolean hasBusyMachine() {
+        return busyMicros > 0;
+    }
+
+    /** Draws the time that its replica takes to wake on a busy machine. */
+    long nextWakeMicros() {
+        return wakeDelays.happens(0.5) ? 0 : wakeDelays.below(busyMicros);
+    }
+
     void setSyncTime(long micros) {
         syncMicros = micros;
     }
@@ -374,10 +402,11 @@ final class SimulatedNode {
 
     private void open() {
         incarnation++;
-        Network network = intake.start();
+        responses = new ResponseFilter(connections);
+        PeerLimits limits = new PeerLimits(cores.start(), peer -> world.machine(peer).scope);
         sync.ifPresent(SimulatedSync::install);
         if (sync.filter(SimulatedSync::bootstraps).isPresent()) {
-            sync.orElseThrow().start(network);
+            sync.orElseThrow().start(responses, limits);
             world.topology().connectAll(this);
             return;
         }
@@ -386,11 +415,14 @@ final class SimulatedNode {
             newKey().ifPresent(this::signWith);
         }
         ReplicaPorts replicaPorts = new ReplicaPorts(
-                network,
-                (timer, delay) -> after(clock.realMicros(delay), () -> fire(timer)),
+                responses,
+                limits,
+                (from, block) -> threads.orElseThrow().queues().verify(from, block),
+                (timer, delay) ->
+                        after(cores.nowMicros() - world.queue().now() + clock.realMicros(delay), () -> fire(timer)),
                 history,
                 journal.open(),
-                application(),
+                cores.charging(application()),
                 signerLink,
                 Optional.of(world.keys().of(validator).operator()),
                 replicaObserver);
@@ -399,12 +431,13 @@ final class SimulatedNode {
             world.checker().restarting(validator, store.height());
             reportKeptBlocks();
         }
+        Verifier verifier = cores.verifier();
         resendCheck.begin(world.queue().now());
         ReplicaConfig config = options.apply(new ReplicaConfig(world.genesis(), World.MEMPOOL)
                 .withDoppelgangerCheck(world.scenario().doppelgangerCheck()));
         // A validator with twins skips the query for its earlier votes. So do all if the cost of views is measured.
-        Replica started = new Replica(
-                isTwin() || world.costs().isPresent() ? config.resuming() : config, replicaPorts, world.verifier());
+        Replica started =
+                new Replica(isTwin() || world.costs().isPresent() ? config.resuming() : config, replicaPorts, verifier);
         started.start(clock.at(world.queue().now()));
 
         replicaObserver.reportCertificates();
@@ -414,9 +447,9 @@ final class SimulatedNode {
             checkVotesSentAgain(started);
         }
         replica = Optional.of(started);
-        intake.open(started);
+        threads = Optional.of(new VirtualThreads(world, this, started, replicaPorts, verifier));
         signerLink.keepConnected();
-        sync.ifPresent(machines -> machines.start(network));
+        sync.ifPresent(machines -> machines.start(responses, limits));
         world.report(observer -> observer.started(world.queue().now(), number));
         world.clients().started(this);
         world.topology().connectAll(this);
@@ -519,7 +552,7 @@ final class SimulatedNode {
     void endFaults() {
         clock.adjust();
         syncMicros = 0;
-        inputs.endBusyTimes();
+        busyMicros = 0;
         sync.ifPresent(SimulatedSync::endFaults);
         killDuringStart = OptionalInt.empty();
         disk.recover();
@@ -530,15 +563,15 @@ final class SimulatedNode {
     /** Blocks the replica until a time, or until the node is killed. */
     void stallDisk(long untilMicros) {
         if (isRunning()) {
-            inputs.block();
+            threads.orElseThrow().block();
             after(untilMicros - world.queue().now(), this::endStall);
         }
     }
 
     private void endStall() {
-        if (inputs.isBlocked()) {
+        if (threads.isPresent() && threads.get().isBlocked()) {
             resendCheck.begin(world.queue().now());
-            step(inputs.unblock().toArray(Input[]::new));
+            threads.get().unblock();
         }
     }
 
@@ -650,10 +683,9 @@ final class SimulatedNode {
     private void close() {
         replica = Optional.empty();
         incarnation++;
-        intake.clear();
+        threads = Optional.empty();
         signerLink.close();
         sync.ifPresent(SimulatedSync::stop);
-        inputs.clear();
     }
 
     /** Runs code of the node, which stops if that is killed or fails. */
@@ -717,41 +749,58 @@ final class SimulatedNode {
 
     /** A message arrives. */
     void receive(SimulatedNode from, Message message) {
-        intake.receive(from, message);
+        if (message instanceof Message.SnapshotMessage snapshot) {
+            if (isOnline() && responses.admit(from.id, message)) {
+                sync.ifPresent(machines -> machines.step(Ingress.snapshot(from.id, snapshot)));
+            }
+        } else if (threads.isPresent() && responses.admit(from.id, message) && !isFromTwin(message)) {
+            byzantineBehavior.ifPresent(behavior -> behavior.received(message));
+            connections.received(from, message);
+            threads.get().receive(from.id, message);
+        }
+    }
+
+    /** A Byzantine validator ignores its twin's votes. Those of a later epoch are recognized only when it has begun. */
+    private boolean isFromTwin(Message message) {
+        return isTwin()
+                && (message.carriedVote().filter(this::isOwn).isPresent()
+                        || (message instanceof Message.HistoryRequest request
+                                && request.query().validator().equals(key())));
     }
 
     /** A client submits a transaction that is already verified. */
     void submit(Verified<Transaction> transaction) {
-        intake.submit(transaction);
+        threads.ifPresent(running -> running.submit(transaction));
     }
 
     private void fire(Timer timer) {
         world.addToFingerprint(this, timer.getClass().getSimpleName().hashCode());
-        inputs.add(timer);
+        threads.ifPresent(running -> running.fire(timer));
     }
 
-    /** Runs one step: these inputs, then all waiting messages and timers, as the thread of a real node does. */
-    void step(Input... first) {
-        if (replica.isEmpty()) {
-            return;
-        }
-        if (inputs.isBlocked()) {
-            inputs.defer(List.of(first));
-            return;
-        }
-        Replica running = replica.get();
-        List<StepInputs.Arrival> arrived = inputs.takeMessages();
-        List<Timer> timers = inputs.takeTimers();
+    /** Gives its replica, if that runs, events of the node itself. */
+    void step(Input... events) {
+        threads.ifPresent(running -> running.offer(List.of(events)));
+    }
+
+    /** Runs one step of its replica, with the inputs that its inbox gives. */
+    void runStep(Replica running, Consumer<Consumer<Input>> inbox) {
         List<Vote> expectedVotes = new ArrayList<>();
-        runGuarded(() -> runStep(running, one -> {
-            List.of(first).forEach(one);
-            for (StepInputs.Arrival arrival : arrived) {
-                expectedVotes.addAll(expectedEvidence.expectedVotes(
-                        arrival.from(), arrival.input().message(), running));
-                one.accept(arrival.input());
-            }
-            timers.forEach(timer -> one.accept(new Input.Fired(timer)));
-        }));
+        List<Timer> timers = new ArrayList<>();
+        checkedStep(
+                running,
+                replicaInputs -> inbox.accept(input -> {
+                    if (input instanceof Input.Received received) {
+                        if (isFromTwin(received.message())) {
+                            return;
+                        }
+                        expectedVotes.addAll(expectedEvidence.expectedVotes(
+                                world.machine(received.from()), received.message(), running));
+                    } else if (input instanceof Input.Fired fired) {
+                        timers.add(fired.timer());
+                    }
+                    replicaInputs.accept(input);
+                }));
         // A node that stopped during the step has forgotten the votes.
         if (runs(running)) {
             expectedEvidence.received(expectedVotes);
@@ -761,7 +810,7 @@ final class SimulatedNode {
         }
     }
 
-    private void runStep(Replica running, Consumer<Consumer<Input>> given) {
+    private void checkedStep(Replica running, Consumer<Consumer<Input>> given) {
         Epoch before = running.epochSets().latest();
         resendCheck.step();
         running.step(clock.at(world.queue().now()), fed -> {
@@ -782,9 +831,6 @@ final class SimulatedNode {
             if (isReplaced()) {
                 after(0, () -> kill(false, RESTART_DOWNTIME, "is stopped for its new key"));
             }
-        }
-        if (begun) {
-            intake.epochBegan();
         }
     }
 
@@ -820,7 +866,7 @@ final class SimulatedNode {
     void disconnect(SimulatedNode other) {
         if (connections.has(other)) {
             connections.remove(other);
-            intake.forget(other);
+
             connectionsChanged(new Input.Disconnected(other.id));
         }
     }

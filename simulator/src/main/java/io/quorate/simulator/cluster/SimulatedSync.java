@@ -3,6 +3,7 @@ package io.quorate.simulator.cluster;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.state.TreePages;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryStaging;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -150,7 +151,7 @@ final class SimulatedSync {
     }
 
     /** Starts the machines. The store is empty only if the node {@link #bootstraps}. */
-    void start(Network network) {
+    void start(Network network, PeerLimits limits) {
         SyncConfig.History kept = joins ? SyncConfig.History.KEEP_ONCE_SYNCED : SyncConfig.History.KEEP;
         Duration tick = Duration.ofNanos(1_000 * tickMicros);
         SyncConfig config = new SyncConfig(
@@ -172,7 +173,7 @@ final class SimulatedSync {
                         network,
                         peer -> false,
                         key -> world.keys().validator(key) == node.validator()),
-                new SnapshotServer(config, node.history(), LAYOUT, faultyServer, peer -> true, () -> 0),
+                new SnapshotServer(config, node.history(), LAYOUT, faultyServer, limits),
                 new SnapshotPolicy(node.history(), world.genesis(), settings.snapshotInterval(), tick),
                 new Retention(node.history(), () -> rules().parameters().blockInterval(), settings.kept(), 1)));
         takeSnapshot();

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 final class ValidatorKeys {
     private static final long GENESIS_MILLIS = 1_767_225_600_000L;
     private static final int MAX_BLOCK_BYTES = 1 << 20;
-    private static final int MAX_BLOCK_TRANSACTIONS = 1_000;
+    static final int MAX_BLOCK_TRANSACTIONS = 1_000;
 
     private final List<Keys> validators = new ArrayList<>();
     private final TreeMap<PublicKey, Integer> numbers = new TreeMap<>();

@@ -2,6 +2,7 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.replica.Replica;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -17,17 +18,34 @@ final class VerificationCheck {
     private final int node;
     private final Map<String, Integer> bodies = new TreeMap<>();
 
-    VerificationCheck(int node) {
+    private final Replica replica;
+
+    /** The earliest time that the replica has had since the oldest waiting message arrived. Its clock may jump back. */
+    private BlockTime earliest = BlockTime.EPOCH;
+
+    VerificationCheck(int node, Replica replica) {
         this.node = node;
+        this.replica = replica;
+    }
+
+    /** Records that all messages so far have reached the replica. */
+    void nothingWaits() {
+        earliest = replica.time();
     }
 
     /** Call this before the replica takes the input. */
-    void check(Input.Received input, Replica replica) {
+    void check(Input next) {
+        if (earliest.isAfter(replica.time())) {
+            earliest = replica.time();
+        }
+        if (!(next instanceof Input.Received input)) {
+            return;
+        }
         if (input.content() instanceof Input.Content.NewTransactions batch) {
             require(
                     batch.transactions().stream()
                             .noneMatch(transaction ->
-                                    replica.time().isAfter(transaction.value().expiry())),
+                                    earliest.isAfter(transaction.value().expiry())),
                     "an expired transaction");
         } else if (input.content() instanceof Input.Content.NewProposal
                 && input.message() instanceof Message.ProposalMessage message
@@ -38,7 +56,9 @@ final class VerificationCheck {
             boolean proven = message.entry()
                     .filter(entry -> entry.view().next().equals(round.view()))
                     .isPresent();
-            require(replica.leader(round).map(proposer::equals).orElse(proven), "a body of " + slot);
+            // The replica may have left the round behind while the proposal waited.
+            boolean past = replica.round().isAfter(round);
+            require(replica.leader(round).map(proposer::equals).orElse(proven || past), "a body of " + slot);
             require(bodies.merge(slot, 1, Integer::sum) <= BODIES_PER_ROUND, "too many bodies of " + slot);
         }
     }
@@ -47,10 +67,5 @@ final class VerificationCheck {
         if (!holds) {
             throw new Violation(Invariant.CHEAP_CHECKS_FIRST, "node " + node + " verified " + verified);
         }
-    }
-
-    /** A new process begins. */
-    void clear() {
-        bodies.clear();
     }
 }

@@ -59,6 +59,7 @@ final class World implements NodeRoles {
     private final List<RunObserver> observers;
     private final EventQueue queue = new EventQueue();
     private final SignatureScheme scheme;
+    private final SignatureScheme transactionScheme;
     private final Optional<CostModel> costs;
     private final ValidatorKeys keys;
     private final Genesis genesis;
@@ -97,6 +98,7 @@ final class World implements NodeRoles {
         this.scenario = scenario;
         this.observers = List.copyOf(observers);
         SimulatedScheme simulated = new SimulatedScheme(scenario.seed());
+        this.transactionScheme = simulated;
         String schemeId = scenario.chain().scheme();
         this.costs = costs.map(given -> new CostModel(this, given));
         SimulatedScheme votes = this.costs.map(CostModel::votes).orElse(simulated);
@@ -223,6 +225,10 @@ final class World implements NodeRoles {
 
     SignatureScheme scheme() {
         return scheme;
+    }
+
+    SignatureScheme transactionScheme() {
+        return transactionScheme;
     }
 
     ChainArchive archive() {
@@ -388,7 +394,11 @@ final class World implements NodeRoles {
             return;
         }
         long now = queue.now();
-        long leaves = Math.max(costs.isPresent() ? costs.get().send(from, message) : now, departs);
+        long leaves = Math.max(
+                costs.isPresent()
+                        ? costs.get().send(from, message)
+                        : from.cores().nowMicros(),
+                departs);
         int arriving = to.incarnation();
         int leaving = from.incarnation();
         int[] copies = {0};
@@ -424,8 +434,7 @@ final class World implements NodeRoles {
         statistics.delivered();
         report(observer -> observer.delivered(queue.now(), from.number(), to.number(), message));
         addToFingerprint(to, from.number() * 31L + message.kind().firstByte());
-        costs.ifPresentOrElse(
-                model -> model.inTurn(to, () -> to.receive(from, message)), () -> to.receive(from, message));
+        to.receive(from, message);
     }
 
     /** Adds an event of a node to the fingerprint of the run. */

@@ -7,7 +7,7 @@
  *     World            event queue, network, checker, nodes
  *       Topology       which nodes are connected
  *       SimulatedNode  a replica with its disk, clock and, if it is faulty, its Byzantine behavior
- *         MessageIntake  from a message to an input of the replica
+ *         VirtualThreads runs the node's queues and its replica on VirtualCores
  *       Clients        simulated clients with their requests and responses
  * </pre>
  *

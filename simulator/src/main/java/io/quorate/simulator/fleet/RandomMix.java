@@ -40,8 +40,11 @@ public final class RandomMix {
         governed = random.happens(1.0 / 3);
     }
 
-    /** The scenario of a seed, with a number of views before the network heals. */
+    /** The scenario of a seed, with a number of views before the network heals. A fifth of the seeds give {@link RandomSabotage}. */
     public static Scenario of(long seed, long views) {
+        if (SeededRandom.of(seed, "family").happens(0.2)) {
+            return RandomSabotage.of(seed);
+        }
         return RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views)));
     }
 
@@ -56,6 +59,10 @@ public final class RandomMix {
         RandomFaults drawn = new RandomFaults(seed, views, dense, budget);
         List<Fault> faults = new ArrayList<>(drawn.all());
         motions.ifPresent(drawing -> faults.addAll(drawing.all(drawn.horizon())));
+        SeededRandom machines = SeededRandom.of(seed, "processors");
+        if (machines.happens(0.3)) {
+            faults.add(Fault.Processors.of(machines.between(1, 8)));
+        }
         // With few transactions blocks are rare, so the run can afford to last until every fault and motion has begun.
         boolean quiet = governed && random.happens(0.5);
         ChainSettings chain = chain();

@@ -1,5 +1,6 @@
 package io.quorate.simulator.network;
 
+import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.types.Message;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;

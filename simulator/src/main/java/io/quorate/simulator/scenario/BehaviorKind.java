@@ -60,7 +60,9 @@ public enum BehaviorKind {
     /** Sends finalize votes to one half of the validators and nullify votes of the same views to the other. */
     SPLIT_FINALIZE,
     /** Sends notarize votes for different blocks to each half of the validators. */
-    SPLIT_NOTARIZE;
+    SPLIT_NOTARIZE,
+    /** Combines withholding, flooding, false heights and delaying, as the seed chooses, and leaves no evidence. */
+    SABOTAGE;
 
     /** Its name in options and reports. */
     public String label() {

@@ -156,6 +156,25 @@ public sealed interface Fault {
     record Checkpoints(long atMillis, int blocks) implements OneShot {}
 
     /**
+     * Computing takes time on every honest node, during the whole run. Byzantine nodes compute in no time.
+     *
+     * @param cores the cores that the threads of a node share
+     * @param signatureMicros the time to verify a signature
+     * @param nanosPerWorkUnit the time of a unit of execution (ledger.md, Work)
+     */
+    record Processors(int cores, long signatureMicros, long nanosPerWorkUnit) implements Fault {
+        /** Returns processors that are about as fast as those of a small virtual machine. */
+        public static Processors of(int cores) {
+            return new Processors(cores, 100, 1);
+        }
+
+        @Override
+        public long startMillis() {
+            return 0;
+        }
+    }
+
+    /**
      * A node's checkpoint, if it has one, is damaged while the node is down. The next start finds the damage. The operator
      * then moves the database away, and keeps the signing journal.
      */

@@ -34,6 +34,8 @@ public record Scenario(
     /** Maximum number of nodes. */
     public static final int MAX_NODES = 1_000;
 
+    private static final int MAX_CORES = 1_000;
+
     /** Copies the lists. */
     public Scenario {
         powers = List.copyOf(powers);
@@ -90,6 +92,14 @@ public record Scenario(
         return faults.stream()
                 .filter(Fault.Pruning.class::isInstance)
                 .map(Fault.Pruning.class::cast)
+                .findFirst();
+    }
+
+    /** The processors of the honest nodes; empty if computing takes no time. */
+    public Optional<Fault.Processors> processors() {
+        return faults.stream()
+                .filter(Fault.Processors.class::isInstance)
+                .map(Fault.Processors.class::cast)
                 .findFirst();
     }
 
@@ -213,6 +223,20 @@ public record Scenario(
     public Scenario withDoppelgangerCheck() {
         return new Scenario(
                 seed, powers, faulty, conditions, faults, chain, clientLoad, views, minMillis, busyMicros, true);
+    }
+
+    /**
+     * This scenario with nodes on which computing takes time.
+     *
+     * @throws ScenarioException if the number is not from 1 to 1,000
+     */
+    public Scenario withCores(int cores) {
+        if (cores < 1 || cores > MAX_CORES) {
+            throw new ScenarioException("--cores " + cores + ": give a number from 1 to " + MAX_CORES);
+        }
+        List<Fault> all = new ArrayList<>(faults);
+        all.add(Fault.Processors.of(cores));
+        return withFaults(all);
     }
 
     /** This scenario with other faults. */

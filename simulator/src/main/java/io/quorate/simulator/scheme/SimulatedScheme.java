@@ -20,7 +20,6 @@ public final class SimulatedScheme implements SignatureScheme {
 
     private final byte[] secret;
     private final int signatureBytes;
-    private long checks;
 
     /** Creates a scheme from its secret. */
     public SimulatedScheme(long secret) {
@@ -60,7 +59,7 @@ public final class SimulatedScheme implements SignatureScheme {
 
     @Override
     public boolean verify(PublicKey key, byte[] message, Signature signature) {
-        checks++;
+
         return key.length() == KEY_BYTES && sign(key, message).equals(signature);
     }
 
@@ -71,11 +70,6 @@ public final class SimulatedScheme implements SignatureScheme {
         }
         PublicKey key = PublicKey.of(Sha256.hash(secret, seed).toBytes());
         return Signer.of(key, message -> sign(key, message));
-    }
-
-    /** Number of signatures checked so far; exact if one thread checked them. */
-    public long checks() {
-        return checks;
     }
 
     /** The account of a name. It is the same in all runs, so that a module's settings can name it. */

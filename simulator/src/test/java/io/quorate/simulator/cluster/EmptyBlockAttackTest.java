@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.TransactionId;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -39,9 +42,33 @@ class EmptyBlockAttackTest {
                 .map(Block::transactions)
                 .filter(transactions -> transactions.isEmpty())
                 .count();
-        long paid = cluster.height(0) - first - empty;
-        assertThat(empty).isBetween(2L * SECONDS, 2 * SECONDS + paid + 20);
+
+        assertThat(empty).as("no more than on an idle chain").isLessThanOrEqualTo(SECONDS);
         TransactionId honest = cluster.submit(1);
         cluster.runUntil(Duration.ofMillis(100), () -> cluster.isFinal(honest));
+    }
+
+    @Test
+    void aValidatorsPassesCauseOneMoreEmptyBlockInEachIntervalOnceItsCreditIsUsedUp() {
+        passForSomeSeconds();
+        long first = cluster.height(0);
+
+        passForSomeSeconds();
+
+        assertThat(cluster.height(0) - first).isBetween(SECONDS + 1L, 2L * SECONDS);
+        TransactionId honest = cluster.submit(1);
+        cluster.runUntil(Duration.ofMillis(100), () -> cluster.isFinal(honest));
+    }
+
+    private void passForSomeSeconds() {
+        for (int i = 0; i < SECONDS * 50; i++) {
+            int to = i % 3;
+            cluster.node(to)
+                    .receive(
+                            cluster.node(3),
+                            new Message.TransactionsMessage(
+                                    Optional.of(cluster.replica(to).round()), List.of()));
+            cluster.runFor(Duration.ofMillis(20));
+        }
     }
 }

@@ -74,7 +74,8 @@ class EpochChangeTest {
         }
 
         @Override
-        public Outcome propose(MerkleState parent, BlockContext context, List<Transaction> transactions) {
+        public Outcome propose(
+                MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
             return execute(parent, context, transactions);
         }
 

@@ -3,6 +3,7 @@ package io.quorate.simulator.explore;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.TransactionCheck;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
@@ -16,6 +17,7 @@ import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
+import io.quorate.protocol.scheduling.RangeServer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
@@ -31,8 +33,11 @@ import io.quorate.protocol.types.VoteKind;
 import io.quorate.simulator.check.Checker;
 import io.quorate.simulator.cluster.VotePrerequisites;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -48,6 +53,7 @@ final class ExplorerReplica implements Network, Observer {
     private final Consumer<Certificate> certified;
     private final List<PeerId> peers;
     private final MemoryDisk disk = new MemoryDisk();
+    private final Deque<Map.Entry<PeerId, Block>> wantedBlocks = new ArrayDeque<>();
     private final List<Timer> armed = new ArrayList<>();
     private final List<Certificate> newCertificates = new ArrayList<>();
     final int number;
@@ -105,7 +111,12 @@ final class ExplorerReplica implements Network, Observer {
                 asks ? config : config.resuming(),
                 new ReplicaPorts(
                         this,
-                        (timer, delay) -> armed.add(timer),
+                        PeerLimits.ofValidators(() -> 0),
+                        (from, block) -> wantedBlocks.add(Map.entry(from, block)),
+                        (timer, delay) -> {
+                            armed.remove(timer);
+                            armed.add(timer);
+                        },
                         store,
                         journal,
                         explorerChain.ledger,
@@ -141,6 +152,10 @@ final class ExplorerReplica implements Network, Observer {
         // A crash before this call loses a finalization whose block was reported.
         journal.sync();
         reportCertificates();
+        while (!wantedBlocks.isEmpty()) {
+            Map.Entry<PeerId, Block> wanted = wantedBlocks.remove();
+            receive(wanted.getKey(), new Message.BlockResponse(wanted.getValue(), Optional.empty(), true));
+        }
     }
 
     private void reportCertificates() {
@@ -153,6 +168,16 @@ final class ExplorerReplica implements Network, Observer {
 
     /** Delivers a message. Returns false if the message was rejected, or its epoch is not known yet. */
     boolean receive(PeerId from, Message message) {
+        if (message instanceof Message.RangeRequest request) {
+            RangeServer ranges = new RangeServer(store, replica::height, this, PeerLimits.ofValidators(() -> 0));
+            ranges.receive(from, request);
+            for (var next = ranges.queue().poll();
+                    next.isPresent();
+                    next = ranges.queue().poll()) {
+                next.get().work().run().run();
+            }
+            return true;
+        }
         // The entrance holds nothing from one message to the next: the explorer itself delivers messages again.
         Ingress ingress = new Ingress(
                 explorerChain.verifier,

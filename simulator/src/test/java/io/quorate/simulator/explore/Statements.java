@@ -304,6 +304,6 @@ final class Statements {
         Block block = explorerChain.mangled(block(subjects.get(number)));
         return List.of(
                 new Message.ProposalMessage(new Proposal(block, vote(proposer(number), number)), Optional.empty()),
-                new Message.BlockResponse(block, Optional.empty()));
+                new Message.BlockResponse(block, Optional.empty(), true));
     }
 }

@@ -89,12 +89,7 @@ public enum PlantedBug {
             replace("protocol.ingress.Verifier", "problem", "protocol.types.ValidatorSet", "isQuorum", "yes")),
     CERTIFICATES_WITHOUT_SIGNATURES(
             "the signatures of a certificate are not checked",
-            replace(
-                    "protocol.ingress.Verifier",
-                    "certificate",
-                    "crypto.signature.SignatureScheme",
-                    "verify",
-                    "yesToAll")),
+            replace("protocol.ingress.Verifier", "isSigned", "crypto.signature.SignatureScheme", "verify", "yesToAll")),
     VOTES_WITHOUT_SIGNATURES(
             "the signature of a vote is not checked",
             replace("protocol.ingress.Verifier", "vote", "crypto.signature.SignatureScheme", "verify", "yesToAll")),
@@ -147,13 +142,30 @@ public enum PlantedBug {
             replace("protocol.consensus.Consensus", "advanceView", "protocol.types.View", "isAfter", "yes")),
     TIMERS_DO_NOT_GROW(
             "timers stay as they are, however long nothing is final",
-            advise("protocol.consensus.TimeoutPolicy", "backoffExponent", PlantedAdvice.Zero.class)),
+            advise("protocol.consensus.TimeoutPolicy", "backoffExponent", PlantedAdvice.Zero.class),
+            advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class)),
     STALE_TIMERS(
             "a timer of an old view acts on the current one",
             replace("protocol.consensus.Consensus", "onTimer", "protocol.types.Round", "equals", "yes")),
     LIVE_LEADERS_SKIPPED(
             "an active leader is skipped like a dead one",
             advise("protocol.consensus.ActivityTracker", "isSilent", PlantedAdvice.Yes.class)),
+    UNWANTED_BLOCKS_VERIFIED(
+            "any block of a range is verified in one piece, even under an unknown epoch, and no timer allows for that",
+            advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class),
+            leaveOut("protocol.consensus.Pacemaker", "begin", "java.util.Optional", "isEmpty"),
+            advise("protocol.ingress.MessageVerifier", "isWanted", PlantedAdvice.Yes.class),
+            leaveOut("protocol.ingress.Verifier", "block", "java.util.Optional", "isEmpty"),
+            advise("protocol.scheduling.VerificationQueues", "isSliceOver", PlantedAdvice.Skip.class)),
+    EMPTY_BLOCKS_STOP_TIMERS(
+            "a pass gets an empty block at once, and too many of those keep the timers from starting early",
+            advise("protocol.replica.ConsensusEffects", "commit", EmptyBlockExcess.Counts.class),
+            advise("protocol.consensus.Pacemaker", "isUrgent", EmptyBlockExcess.ProposesAtOnce.class),
+            advise("protocol.consensus.Pacemaker", "startTimers", EmptyBlockExcess.StopsTimers.class)),
+    COSTLY_BLOCKS_UNGUARDED(
+            "a validator executes every costly proposal, and the timers of the next views do not allow for that",
+            advise("protocol.consensus.WastedExecutions", "turnEnded", PlantedAdvice.Skip.class),
+            advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class)),
     RELAY_OFF("certificates are not passed on", advise("protocol.gossip.Relay", "onTimer", PlantedAdvice.Skip.class)),
     FETCH_OFF(
             "missing blocks and certificates are not requested",

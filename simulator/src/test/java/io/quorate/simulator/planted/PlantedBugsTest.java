@@ -10,6 +10,7 @@ import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.fleet.RandomMix;
+import io.quorate.simulator.fleet.RandomSabotage;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -97,6 +98,9 @@ class PlantedBugsTest {
     private static final Set<PlantedBug> DESIGNED = Set.of(
             PlantedBug.SIGNER_TRUSTS_ITS_NODE,
             PlantedBug.SIGNER_FORGETS,
+            PlantedBug.UNWANTED_BLOCKS_VERIFIED,
+            PlantedBug.EMPTY_BLOCKS_STOP_TIMERS,
+            PlantedBug.COSTLY_BLOCKS_UNGUARDED,
             PlantedBug.SIGNER_ANSWERS_BEFORE_SYNC,
             PlantedBug.FINALIZES_TWICE,
             PlantedBug.FINALIZES_WITHOUT_NOTARIZATION,
@@ -190,6 +194,22 @@ class PlantedBugsTest {
             return true;
         };
         assertCaughtByOneOf(bug, onlyThisOne, LongStream.rangeClosed(1, 20).mapToObj(scenario::withSeed));
+    }
+
+    /** The search begins at a seed whose saboteur has the tactics that exploit the bug. */
+    @ParameterizedTest
+    @CsvSource({
+        "UNWANTED_BLOCKS_VERIFIED, TIMELY_FINALITY, 18",
+        "UNWANTED_BLOCKS_VERIFIED, REPUTATION, 98",
+        "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, 37",
+        "COSTLY_BLOCKS_UNGUARDED, REPUTATION, 135"
+    })
+    @Tag("full")
+    void aSaboteurRevealsThatOneValidatorCanStallOthers(PlantedBug bug, Invariant by, long firstSeed) {
+        assertCaughtByOneOf(
+                bug,
+                by::equals,
+                LongStream.range(firstSeed, firstSeed + TIMINGS).mapToObj(RandomSabotage::of));
     }
 
     /** The Byzantine member is otherwise harmless, and so stays in the set. */

@@ -1,7 +1,7 @@
 package io.quorate.network.p2p.connection;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.network.limits.ResourceScope;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.MessageKind;
 import java.util.Arrays;
 import java.util.Optional;

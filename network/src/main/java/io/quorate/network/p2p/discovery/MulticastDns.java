@@ -2,7 +2,6 @@ package io.quorate.network.p2p.discovery;
 
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
@@ -81,8 +80,7 @@ public final class MulticastDns implements AutoCloseable {
         this.exchange = exchange;
         this.listen = listen;
         InetAddress source = listen.getAddress().isLoopbackAddress() ? listen.getAddress() : GROUP;
-        this.localNetwork =
-                new PeerExchange.Sender(identity.nodeKey().peerId(), source, ResourceScope.publicHost(Origin.UNKNOWN));
+        this.localNetwork = new PeerExchange.Sender(identity.nodeKey().peerId(), source, Origin.UNKNOWN.publicScope());
         this.service = DnsService.of(identity.chain());
     }
 

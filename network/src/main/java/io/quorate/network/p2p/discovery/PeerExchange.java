@@ -2,9 +2,9 @@ package io.quorate.network.p2p.discovery;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.AddressRange;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

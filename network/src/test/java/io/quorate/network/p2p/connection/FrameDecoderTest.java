@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Origin;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.types.MessageKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +21,8 @@ class FrameDecoderTest {
     private final MessageCodec codec = MessageCodec.within(Limits.WIDEST);
     private final PartialMessages partial =
             new PartialMessages(new Capacity(Resource.PARTIAL_MESSAGES.limit()), () -> 0);
-    private final MessageReader reader = new MessageReader(
-            codec, new Traffic(), partial, () -> ResourceScope.publicHost(Origin.UNKNOWN), Runnable::run);
+    private final MessageReader reader =
+            new MessageReader(codec, new Traffic(), partial, () -> Origin.UNKNOWN.publicScope(), Runnable::run);
     private final FrameDecoder decoder = new FrameDecoder(codec);
     private final EmbeddedChannel channel = new EmbeddedChannel(decoder);
 

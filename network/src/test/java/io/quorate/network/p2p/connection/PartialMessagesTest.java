@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Origin;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.MessageKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,9 +80,8 @@ class PartialMessagesTest {
     }
 
     private Reassembly reassembly(boolean untrusted) {
-        ResourceScope scope = untrusted
-                ? ResourceScope.publicHost(Origin.UNKNOWN).connection("" + peers++)
-                : ResourceScope.validatorOf("bob");
+        ResourceScope scope =
+                untrusted ? Origin.UNKNOWN.publicScope().connection("" + peers++) : ResourceScope.validatorOf("bob");
         return new Reassembly(MessageCodec.within(Limits.WIDEST), Priority.BULK, partial, () -> scope, tasks::add);
     }
 

@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.limits.TestClocks;
 import io.quorate.network.p2p.TestPeer;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.transport.Origin;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +72,7 @@ class LookUpTest {
             PeerExchange.Sender sender = new PeerExchange.Sender(
                     from.identity.nodeKey().peerId(),
                     from.listen.getAddress(),
-                    ResourceScope.publicHost(Origin.of(from.listen)));
+                    Origin.of(from.listen).publicScope());
             return exchange.receive(sender, message.encode());
         }
 

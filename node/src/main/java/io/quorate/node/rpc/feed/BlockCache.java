@@ -1,6 +1,6 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.network.memory.MemoryBudget;
+import io.quorate.protocol.limits.NodeSize;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,8 +19,8 @@ final class BlockCache {
     private final long maxBytes;
     private long bytes;
 
-    BlockCache(MemoryBudget memory) {
-        this.maxBytes = memory.scale(MAX_BYTES, 0);
+    BlockCache(NodeSize size) {
+        this.maxBytes = size.scale(MAX_BYTES, 0);
     }
 
     Optional<FinalBlock> get(long height) {

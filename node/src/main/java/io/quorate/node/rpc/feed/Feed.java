@@ -2,15 +2,15 @@ package io.quorate.node.rpc.feed;
 
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.network.http.SocketPeer;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Lease;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class Feed implements AutoCloseable {
         this.limits = limits;
         this.nanos = nanos;
         this.budget = budget;
-        this.recent = new BlockCache(node.limits().memory());
+        this.recent = new BlockCache(node.limits().size());
         this.slots = node.limits().capacity(Resource.SUBSCRIPTIONS, Limit.ofCallers(limits.total()));
         this.thread = new ScheduledThreadPoolExecutor(1, task -> {
             Thread worker = new Thread(task, "rpc-feed");

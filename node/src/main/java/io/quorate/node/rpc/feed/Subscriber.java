@@ -1,10 +1,10 @@
 package io.quorate.node.rpc.feed;
 
 import io.quorate.network.http.SocketPeer;
-import io.quorate.network.limits.Lease;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.ResourceScope;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

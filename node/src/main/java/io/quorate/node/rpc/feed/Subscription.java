@@ -2,8 +2,8 @@ package io.quorate.node.rpc.feed;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.network.limits.Lease;
 import io.quorate.node.rpc.RpcJson;
+import io.quorate.protocol.limits.Lease;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,14 +1,14 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.crypto.signature.Signer;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.Resource;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.Resource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;

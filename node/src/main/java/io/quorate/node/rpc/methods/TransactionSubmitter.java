@@ -5,12 +5,6 @@ import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Payer;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.Lease;
-import io.quorate.network.limits.Limit;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Origin;
 import io.quorate.node.rpc.Caller;
@@ -21,6 +15,12 @@ import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.core.TransactionPrice;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
@@ -142,7 +142,7 @@ final class TransactionSubmitter {
     private static ResourceScope payer(Caller caller) {
         return caller.rights().has(Scope.SUBMIT)
                 ? caller.from()
-                : ResourceScope.publicHost(Origin.named(caller.from().toString()));
+                : Origin.named(caller.from().toString()).publicScope();
     }
 
     /**

@@ -8,12 +8,12 @@ import io.netty.util.NetUtil;
 import io.quorate.network.http.HostNames;
 import io.quorate.network.http.HttpAnswer;
 import io.quorate.network.http.HttpHead;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Origin;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
+import io.quorate.protocol.limits.ResourceScope;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -119,14 +119,15 @@ final class AccessPolicy {
     ResourceScope scope(HttpHead head) {
         return identify(head)
                 .map(caller -> scope(head, caller.rights()))
-                .orElseGet(() -> ResourceScope.publicHost(client(head)));
+                .orElseGet(() -> client(head).publicScope());
     }
 
     static ResourceScope scope(HttpHead head, Rights rights) {
         return rights.token()
                 .map(token -> ResourceScope.client(token.name()))
-                .orElseGet(
-                        () -> rights.has(Scope.ADMIN) ? ResourceScope.LOCAL : ResourceScope.publicHost(client(head)));
+                .orElseGet(() -> rights.has(Scope.ADMIN)
+                        ? ResourceScope.LOCAL
+                        : client(head).publicScope());
     }
 
     /** The address range of the client. For requests by a proxy on this machine, it is the one that the proxy reports. */

@@ -1,11 +1,11 @@
 package io.quorate.node.runtime.clients;
 
-import io.quorate.node.runtime.core.Inbox;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.scheduling.Inbox;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;

@@ -3,6 +3,7 @@ package io.quorate.node.runtime.core;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.Height;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Published {
     private volatile @Nullable ReplicaSnapshot snapshot;
     private volatile @Nullable ReplicaPosition position;
+    private volatile Height height = Height.ZERO;
 
     /** Publishes the state of the replica; only its own thread calls this, or the one that creates it. */
     void update(Replica replica) {
@@ -24,12 +26,18 @@ public final class Published {
     boolean updatePosition(Replica replica) {
         ReplicaPosition before = position();
         position = before.next(replica);
+        height = replica.height();
         return sets() != before.sets();
     }
 
     /** The position after the last complete step. */
     public ReplicaPosition position() {
         return existing(position);
+    }
+
+    /** The final height after the last complete step. */
+    public Height height() {
+        return height;
     }
 
     /** A recent snapshot of the replica. */

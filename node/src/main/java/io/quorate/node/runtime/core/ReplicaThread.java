@@ -1,9 +1,9 @@
 package io.quorate.node.runtime.core;
 
-import io.quorate.protocol.ingress.Input;
-import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.replica.Replica;
+import io.quorate.protocol.scheduling.Inbox;
 import io.quorate.protocol.types.BlockTime;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -29,6 +29,7 @@ public final class ReplicaThread {
     private final Runnable onEpoch;
     private final Thread thread;
     private volatile boolean stopping;
+    private volatile boolean parked;
     private long publishedNanos;
     private boolean unpublished;
 
@@ -53,6 +54,7 @@ public final class ReplicaThread {
     }
 
     public void start() {
+        inbox.onUrgent(this::wake);
         thread.start();
     }
 
@@ -62,14 +64,17 @@ public final class ReplicaThread {
             publishPosition();
             publish();
             while (!stopping) {
-                boolean busy = consensusStep();
-                busy |= bulkStep();
+                boolean busy = !inbox.isEmpty() || timers.nanosToNext(MAX_WAIT_NANOS) == 0;
+                if (busy) {
+                    replica.step(now(), inputs -> inbox.takeStep(timers::takeDue, inputs));
+                    publishPosition();
+                }
                 unpublished |= busy;
                 long due = unpublished ? publishedNanos + PUBLISH_NANOS - System.nanoTime() : MAX_WAIT_NANOS;
                 if (due <= 0) {
                     publish();
                 } else if (!busy) {
-                    inbox.await(Math.min(due, timers.nanosToNext(MAX_WAIT_NANOS)));
+                    await(Math.min(due, timers.nanosToNext(MAX_WAIT_NANOS)));
                 }
             }
         } catch (Throwable e) {
@@ -78,44 +83,20 @@ public final class ReplicaThread {
         }
     }
 
-    private boolean consensusStep() {
-        // Timers that this step arms belong to the next one.
-        long armed = timers.count();
-        Timer firstTimer = timers.poll(armed);
-        inbox.beginStep();
-        Input first = inbox.pollConsensus();
-        if (firstTimer == null && first == null) {
-            return false;
+    /** Waits for an urgent input until the timeout. May return early. */
+    private void await(long nanos) {
+        parked = true;
+        // The inbox is checked after the field is set, so that no input that arrives in between is missed.
+        if (inbox.isEmpty() && !stopping) {
+            LockSupport.parkNanos(this, nanos);
         }
-        step(inputs -> {
-            // Process inputs before timers: after a stall, a proposal that has arrived must not be nullified.
-            for (Input input = first; input != null; input = inbox.pollConsensus()) {
-                inputs.accept(input);
-            }
-            for (Timer timer = firstTimer; timer != null; timer = timers.poll(armed)) {
-                inputs.accept(new Input.Fired(timer));
-            }
-        });
-        return true;
+        parked = false;
     }
 
-    private boolean bulkStep() {
-        inbox.beginStep();
-        Input first = inbox.pollBulk();
-        if (first == null) {
-            return false;
+    private void wake() {
+        if (parked) {
+            LockSupport.unpark(thread);
         }
-        step(inputs -> {
-            for (Input input = first; input != null; input = inbox.pollBulk()) {
-                inputs.accept(input);
-            }
-        });
-        return true;
-    }
-
-    private void step(Consumer<Consumer<Input>> inputs) {
-        replica.step(now(), inputs);
-        publishPosition();
     }
 
     private void publishPosition() {
@@ -137,7 +118,7 @@ public final class ReplicaThread {
     /** Stops after the current step, so that its changes are persisted and its messages sent. */
     public void stop() throws InterruptedException {
         stopping = true;
-        inbox.wake();
+        wake();
         if (Thread.currentThread() != thread) {
             thread.join(5_000);
         }

@@ -3,11 +3,12 @@ package io.quorate.node.runtime.core;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.Timers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The timers of one replica, used only by the replica's thread. Of each kind of round timer only the newest is kept,
@@ -50,23 +51,16 @@ public final class TimerQueue implements Timers {
         armed.add(fresh);
     }
 
-    /** Number of timers that were armed so far. */
-    long count() {
-        return sequence;
-    }
-
-    /** Removes the next due timer of the first {@code count} that were armed; null if it is not due or a later one. */
-    @Nullable
-    Timer poll(long count) {
-        Armed first = armed.peek();
-        if (first == null || first.sequence >= count || first.atNanos - nanoClock.getAsLong() > 0) {
-            return null;
+    /** Removes the timers that are due, the earliest first. */
+    List<Timer> takeDue() {
+        List<Timer> due = new ArrayList<>();
+        long now = nanoClock.getAsLong();
+        while (!armed.isEmpty() && armed.element().atNanos - now <= 0) {
+            Timer timer = armed.remove().timer;
+            roundTimers.remove(timer.getClass());
+            due.add(timer);
         }
-        armed.remove();
-        if (first.timer instanceof Timer.OfRound of) {
-            roundTimers.remove(of.getClass());
-        }
-        return first.timer;
+        return due;
     }
 
     /** Nanoseconds until the next timer is due; {@code otherwise} if there is none. */

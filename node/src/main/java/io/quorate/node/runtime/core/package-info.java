@@ -7,7 +7,7 @@
  * </pre>
  *
  * <p>Nothing waits for the replica's thread, and that thread waits for no other. May depend on {@code protocol}, and on
- * {@code memory} and {@code limits} of {@code node}.
+ * {@code network.limits}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.runtime.core;

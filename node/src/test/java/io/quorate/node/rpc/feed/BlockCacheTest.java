@@ -2,8 +2,8 @@ package io.quorate.node.rpc.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.node.EmptyBlocks;
+import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.port.Application.Event;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class BlockCacheTest {
     private static final Event OF_ONE_MEGABYTE = new Event("test", new TreeMap<>(Map.of("value", "x".repeat(1 << 20))));
 
-    private final BlockCache cache = new BlockCache(MemoryBudget.FULL_QUEUES);
+    private final BlockCache cache = new BlockCache(NodeSize.DEFAULT);
 
     @Test
     void keepsTheEightBlocksThatWereUsedLast() {

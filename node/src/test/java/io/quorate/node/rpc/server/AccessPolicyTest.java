@@ -6,12 +6,12 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.network.http.HttpHead;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.transport.Origin;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
+import io.quorate.protocol.limits.ResourceScope;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.InstantSource;
@@ -64,8 +64,7 @@ class AccessPolicyTest {
         assertThat(scope(open, Origin.named("far"), "Authorization", "Bearer secret"))
                 .isEqualTo(scope(open, Origin.LOOPBACK, "Authorization", "Bearer secret"))
                 .matches(ResourceScope::isReserved);
-        assertThat(scope(open, Origin.LOOPBACK, "Accept", "text/plain"))
-                .isEqualTo(ResourceScope.publicHost(Origin.LOOPBACK));
+        assertThat(scope(open, Origin.LOOPBACK, "Accept", "text/plain")).isEqualTo(Origin.LOOPBACK.publicScope());
         assertThat(scope(DEVELOPMENT, Origin.LOOPBACK, "Accept", "text/plain")).isEqualTo(ResourceScope.LOCAL);
     }
 

@@ -6,13 +6,15 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.runtime.core.Inbox;
+import io.quorate.network.transport.Clocks;
 import io.quorate.node.runtime.core.Inboxes;
-import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.SeenTransactions;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.VerifiedTransactions;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.scheduling.Inbox;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Rejection;
@@ -37,7 +39,7 @@ class TransactionIntakeTest {
             SignatureSchemes.ed25519(),
             SignatureSchemes.ed25519(),
             new SeenTransactions(SeenTransactions.CAPACITY));
-    private final Inbox inbox = new Inbox();
+    private final Inbox inbox = new Inbox(new LimitTree(Clocks.system()));
     private boolean full;
     private boolean leftBehind;
     private Optional<Rejection> rejection = Optional.empty();

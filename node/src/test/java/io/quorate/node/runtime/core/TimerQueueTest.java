@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Round;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -20,21 +19,16 @@ class TimerQueueTest {
 
     private List<Timer> after(long millis) {
         nanos += Duration.ofMillis(millis).toNanos();
-        List<Timer> fired = new ArrayList<>();
-        for (Timer timer = timers.poll(Long.MAX_VALUE); timer != null; timer = timers.poll(Long.MAX_VALUE)) {
-            fired.add(timer);
-        }
-        return fired;
+        return timers.takeDue();
     }
 
     @Test
     void aTimerThatAStepArmsWaitsForTheNextStep() {
         arm(new Timer.Tick(), 0);
-        long armed = timers.count();
+        List<Timer> ofTheStep = timers.takeDue();
         arm(new Timer.Continue(), 0);
-        assertThat(timers.poll(armed)).isEqualTo(new Timer.Tick());
-        assertThat(timers.poll(armed)).isNull();
-        assertThat(timers.poll(timers.count())).isEqualTo(new Timer.Continue());
+        assertThat(ofTheStep).containsExactly(new Timer.Tick());
+        assertThat(timers.takeDue()).containsExactly(new Timer.Continue());
     }
 
     @Test

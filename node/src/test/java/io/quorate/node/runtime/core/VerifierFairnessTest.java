@@ -7,14 +7,20 @@ import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.limits.TestClocks;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
+import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.Scheduler;
+import io.quorate.protocol.limits.Slice;
+import io.quorate.protocol.scheduling.Inbox;
+import io.quorate.protocol.scheduling.VerificationQueues;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -37,21 +43,18 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Counts the signature checks that a Byzantine validator can put ahead of an honest message. The verifier is paused in a
- * first check while the validator queues its flood, from many node keys; the honest message arrives last.
+ * Counts the signature checks that an attacker can put ahead of an honest message, and the memory that it can take. The test
+ * is the only worker of the queues. The attacker floods them from many node keys, and the honest message arrives last.
  */
 class VerifierFairnessTest {
     private static final Genesis GENESIS = Chains.load("local4");
@@ -67,91 +70,152 @@ class VerifierFairnessTest {
     private static final int FLOOD_MESSAGES = 500;
 
     private static final int FLOOD_TRANSACTIONS = 450;
-    private static final int HONEST_SIGNATURES = 20;
+    private static final int HONEST_SIGNATURES = 60;
 
-    private final CompletableFuture<Void> paused = new CompletableFuture<>();
-    private final CompletableFuture<Void> resumed = new CompletableFuture<>();
-    private final AtomicInteger checks = new AtomicInteger();
-    private final CompletableFuture<Integer> checksAhead = new CompletableFuture<>();
-    private final Inbox inbox = new Inbox();
-    private final Thread eventLoop = Thread.currentThread();
+    private static final Duration CHECK = Duration.ofNanos(100_000);
+    private static final int CHECKS_PER_SLICE = (int) (Slice.NANOS / CHECK.toNanos());
+
+    private final TestClocks time = new TestClocks();
+    private final LimitTree limits = new LimitTree(time.clocks());
+    private final Inbox inbox = new Inbox(limits);
+    private ResourceScope attacker = ResourceScope.validatorOf("byzantine");
+    private EpochSets sets = EpochSets.of(new Epoch(1), GENESIS.validators());
+    private int checks;
+    private int honestChecks;
     private final SignatureScheme scheme = new StubScheme(signature -> {
-        if (!Thread.currentThread().equals(eventLoop) && paused.complete(null)) {
-            resumed.join();
-        }
-        if (signature.equals(MARKED)) {
-            checksAhead.complete(checks.get());
-        }
-        checks.incrementAndGet();
+        time.pass(CHECK);
+        checks++;
+        honestChecks += signature.equals(MARKED) ? 1 : 0;
         return true;
     });
-    private final CertifiedSubjects known = new CertifiedSubjects(() -> new ReplicaPosition(
-            EpochSets.of(new Epoch(1), GENESIS.validators()),
-            Round.of(1, 1),
-            Map.of(Round.of(1, 1), HONEST, Round.of(1, 2), BYZANTINE),
-            NOW));
-    private final VerifierPool pool = new VerifierPool(
+    private final CertifiedSubjects known = new CertifiedSubjects(() ->
+            new ReplicaPosition(sets, Round.of(1, 1), Map.of(Round.of(1, 1), HONEST, Round.of(1, 2), BYZANTINE), NOW));
+    private final VerificationQueues queues = new VerificationQueues(
             new Ingress(Verifier.of(GENESIS, scheme, scheme), key -> false, known, TransactionCheck.NONE),
             inbox,
-            peer -> ResourceScope.validatorOf(peer.equals(HONEST_NODE) ? "honest" : "byzantine")
-                    .connection(peer.toString()),
+            new PeerLimits(
+                    limits,
+                    peer -> (peer.equals(HONEST_NODE) ? ResourceScope.validatorOf("honest") : attacker)
+                            .connection(peer.toString())),
             () -> true,
-            1,
-            new LimitTree(new TestClocks().clocks()));
+            transaction -> 0);
 
-    @AfterEach
-    void close() {
-        resumed.complete(null);
-        pool.close();
-    }
-
-    /** The limit is the honest proposal's own cost, and the message that is being verified. Some votes skip the queue. */
     @ParameterizedTest
-    @CsvSource({"distant proposals, 1", "proposals of its own view, 451", "certificates, 3", "evidence, 2", "votes, 129"
+    @CsvSource({
+        "distant proposals, CONSENSUS",
+        "proposals of its own view, CONSENSUS",
+        "certificates, CONSENSUS",
+        "evidence, CONSENSUS",
+        "votes, CONSENSUS",
+        "history, CONSENSUS",
+        "blocks, BLOCKS",
+        "valid transactions, TRANSACTIONS"
     })
-    void floodDoesNotStarveAnHonestProposal(String flood, int inProgress) throws Exception {
-        Block block = block(transactions(HONEST_SIGNATURES - 1, ANY));
+    void aValidatorsFloodDelaysAnHonestMessageByItsOwnCostAndOneSlice(String kind, VerificationQueues.Lane lane) {
+        flood(kind);
 
-        assertThat(checksAhead(flood, proposal(block, 1, HONEST, MARKED)))
-                .isLessThanOrEqualTo(HONEST_SIGNATURES + inProgress);
+        assertThat(checksBeside(lane)).isLessThanOrEqualTo(HONEST_SIGNATURES + CHECKS_PER_SLICE);
     }
 
     @ParameterizedTest
-    @CsvSource({"blocks, 450", "history, 257"})
-    void floodDoesNotStarveAnHonestBlock(String flood, int inProgress) throws Exception {
-        Message honest = new Message.BlockResponse(block(transactions(HONEST_SIGNATURES, MARKED)), Optional.empty());
+    @CsvSource({"proposals of its own view, CONSENSUS, 16", "blocks, BLOCKS, 40", "valid transactions, TRANSACTIONS, 16"
+    })
+    void thePublicTakesBoundedMemoryAndNoMoreTurnsThanTheMembers(
+            String kind, VerificationQueues.Lane lane, long mebibytes) {
+        attacker = ResourceScope.publicHost("network", "host");
+        flood(kind);
 
-        assertThat(checksAhead(flood, honest)).isLessThanOrEqualTo(HONEST_SIGNATURES + inProgress);
+        assertThat(limits.unverifiedBytes()).isBetween(1L, mebibytes << 20);
+        assertThat(checksBeside(lane)).isLessThanOrEqualTo(HONEST_SIGNATURES + CHECKS_PER_SLICE);
     }
 
     @Test
-    void floodDoesNotStarveHonestTransactions() throws Exception {
-        Message honest = new Message.TransactionsMessage(Optional.empty(), transactions(HONEST_SIGNATURES, MARKED));
+    void aProposalDoesNotWaitForALongOneThatItsLeaderHasRelayed() {
+        queues.receive(HONEST_NODE, proposal(block(transactions(FLOOD_TRANSACTIONS, ANY)), 2, BYZANTINE, ANY))
+                .run();
 
-        assertThat(checksAhead("valid transactions", honest))
-                .isLessThanOrEqualTo(HONEST_SIGNATURES + FLOOD_TRANSACTIONS);
+        assertThat(checksBeside(VerificationQueues.Lane.CONSENSUS))
+                .isLessThanOrEqualTo(HONEST_SIGNATURES + CHECKS_PER_SLICE);
     }
 
-    private int checksAhead(String kind, Message honest) throws Exception {
+    @Test
+    void aPassDoesNotWaitForTheAdmissionOfItsTransactions() {
+        queues.receive(
+                        HONEST_NODE,
+                        new Message.TransactionsMessage(Optional.of(Round.of(1, 1)), transactions(1, MARKED)))
+                .run();
+
+        assertThat(((Input.Received) Inboxes.next(inbox)).message())
+                .isEqualTo(new Message.TransactionsMessage(Optional.of(Round.of(1, 1)), List.of()));
+    }
+
+    @Test
+    void verifiedMessagesCountAgainstTheSameMemoryUntilTheReplicaTakesThem() {
+        for (int i = 0; i < 3; i++) {
+            flood("blocks");
+            while (runSlice(VerificationQueues.Lane.BLOCKS)) {}
+        }
+        assertThat(limits.unverifiedBytes()).isBetween(30L << 20, 40L << 20);
+
+        while (!inbox.isEmpty()) {
+            Inboxes.step(inbox);
+        }
+        assertThat(limits.unverifiedBytes()).isZero();
+    }
+
+    @Test
+    void aMemberThatFloodsTheNextEpochFromManyKeysLosesOnlyItsOwnMessages() {
+        Subject early = Subject.nullify(Round.of(2, 1));
+        queues.receive(HONEST_NODE, new Message.VoteMessage(new Vote(early, HONEST, MARKED)))
+                .run();
+        for (int i = 0; i < 20_000; i++) {
+            queues.receive(new PeerId("node key " + i % 100), new Message.VoteMessage(new Vote(early, BYZANTINE, ANY)))
+                    .run();
+            runSlice(VerificationQueues.Lane.CONSENSUS);
+        }
+        assertThat(limits.unverifiedBytes()).isEqualTo(24 << 20);
+
+        sets = sets.with(new Epoch(2), GENESIS.validators(), GENESIS.limits());
+        queues.onEpoch();
+        runSlice(VerificationQueues.Lane.CONSENSUS);
+        runSlice(VerificationQueues.Lane.CONSENSUS);
+        assertThat(honestChecks).isEqualTo(1);
+    }
+
+    private void flood(String kind) {
         Block block = block(transactions(FLOOD_TRANSACTIONS, ANY));
         for (int i = 0; i < FLOOD_MESSAGES; i++) {
-            pool.receive(new PeerId("node key " + i), flood(kind, i, block));
-            if (kind.equals("history")) {
-                // The worst order: the queue has been empty, and has forgotten who was served last.
-                paused.get(1, TimeUnit.MINUTES);
-            }
+            queues.receive(new PeerId("node key " + i), flood(kind, i, block)).run();
         }
-        paused.get(1, TimeUnit.MINUTES);
-        pool.receive(HONEST_NODE, honest);
-        resumed.complete(null);
-        var unused = checksAhead.orTimeout(1, TimeUnit.MINUTES);
-        while (!checksAhead.isDone()) {
-            if (Inboxes.next(inbox) == null) {
-                inbox.await(TimeUnit.MILLISECONDS.toNanos(10));
-            }
+    }
+
+    /** Returns the other checks until an honest message is verified, with the slice that is running when it arrives. */
+    private int checksBeside(VerificationQueues.Lane lane) {
+        checks = 0;
+        runSlice(lane);
+        Message honest = switch (lane) {
+            case CONSENSUS -> proposal(block(transactions(HONEST_SIGNATURES - 1, MARKED)), 1, HONEST, MARKED);
+            case BLOCKS ->
+                new Message.BlockResponse(block(transactions(HONEST_SIGNATURES, MARKED)), Optional.empty(), true);
+            case TRANSACTIONS ->
+                new Message.TransactionsMessage(Optional.empty(), transactions(HONEST_SIGNATURES, MARKED));
+        };
+        queues.receive(HONEST_NODE, honest).run();
+        while (honestChecks < HONEST_SIGNATURES) {
+            assertThat(runSlice(lane)).as("the honest message is still queued").isTrue();
         }
-        System.out.println(kind + ": " + checksAhead.get() + " signature checks ahead");
-        return checksAhead.get();
+        return checks - honestChecks;
+    }
+
+    private boolean runSlice(VerificationQueues.Lane lane) {
+        Optional<Scheduler.Task<Slice>> next = queues.queue(lane).poll();
+        next.ifPresent(task -> {
+            long begin = limits.nanos();
+            Runnable then = task.work().run();
+            queues.queue(lane).charge(task.scope(), limits.nanos() - begin);
+            then.run();
+        });
+        return next.isPresent();
     }
 
     private static Message flood(String kind, int number, Block block) {
@@ -171,7 +235,7 @@ class VerifierFairnessTest {
                         .orElseThrow());
             case "votes" -> new Message.VoteMessage(vote);
             case "valid transactions" -> new Message.TransactionsMessage(Optional.empty(), block.transactions());
-            case "blocks" -> new Message.BlockResponse(block, Optional.empty());
+            case "blocks" -> new Message.BlockResponse(block, Optional.empty(), true);
             case "history" ->
                 new Message.HistoryResponse(
                         new HistoryAnswer(

@@ -12,12 +12,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.network.limits.Capacity;
-import io.quorate.network.limits.LimitTree;
-import io.quorate.network.limits.Offenders;
-import io.quorate.network.limits.Rate;
-import io.quorate.network.limits.Resource;
-import io.quorate.network.limits.ResourceScope;
 import io.quorate.network.limits.TestClocks;
 import io.quorate.network.transport.Origin;
 import io.quorate.node.EmptyBlocks;
@@ -26,9 +20,20 @@ import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.TransactionCheck;
-import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.NodeSize;
+import io.quorate.protocol.limits.Offenders;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Network;
+import io.quorate.protocol.scheduling.Inbox;
+import io.quorate.protocol.scheduling.RangeServer;
+import io.quorate.protocol.scheduling.VerificationQueues;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -86,16 +91,17 @@ class VerifierPoolTest {
 
     private final CertifiedSubjects certified = new CertifiedSubjects(() ->
             new ReplicaPosition(sets, Round.of(1, 1), Map.of(Round.of(1, 1), new ValidatorIndex(1)), BlockTime.EPOCH));
-    private final Inbox inbox = new Inbox();
-    private final LimitTree limits = new LimitTree(time.clocks());
+    private final LimitTree limits = new LimitTree(time.clocks(), new NodeSize(4, 1, 100));
+    private final PeerLimits peers = new PeerLimits(limits, VerifierPoolTest::scope);
+    private final Inbox inbox = new Inbox(limits);
     private final VerifierPool verifierPool = new VerifierPool(
             new Ingress(
                     Verifier.of(GENESIS, recordingScheme(), recordingScheme()), key -> false, certified, new Check()),
+            new RangeServer(new MemoryBlockStore(), () -> Height.ZERO, Network.NONE, peers),
             inbox,
-            VerifierPoolTest::scope,
-            () -> isValidator,
-            2,
-            limits);
+            peers,
+            () -> isValidator);
+    private final VerificationQueues queues = verifierPool.queues();
 
     /** Refuses transactions of 100 bytes. Those of 200 bytes are mallory's, and take seconds to decode. */
     private final class Check implements TransactionCheck {
@@ -112,7 +118,7 @@ class VerifierPoolTest {
         @Override
         public Optional<Rejection> checkAdmission(Transaction transaction) {
             if (has(transaction, 200)) {
-                time.compute(Duration.ofSeconds(Runtime.getRuntime().availableProcessors() + 2));
+                time.compute(Duration.ofSeconds(6));
             }
             return Optional.empty();
         }
@@ -123,9 +129,7 @@ class VerifierPoolTest {
     }
 
     private static ResourceScope scope(PeerId peer) {
-        return (peer.equals(EVE)
-                        ? ResourceScope.publicHost(Origin.UNKNOWN)
-                        : ResourceScope.validatorOf(peer.toString()))
+        return (peer.equals(EVE) ? Origin.UNKNOWN.publicScope() : ResourceScope.validatorOf(peer.toString()))
                 .connection(peer.toString());
     }
 
@@ -217,9 +221,7 @@ class VerifierPoolTest {
     @Test
     void aCostlyTransactionIsChargedToItsSignerAndNotToTheRelay() {
         verifierPool.receive(BOB, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(200))));
-        while (Inboxes.next(inbox) == null) {
-            inbox.await(TimeUnit.MILLISECONDS.toNanos(10));
-        }
+        Inboxes.step(inbox);
 
         assertThat(limits.offenders().recent()).singleElement().satisfies(offender -> {
             assertThat(offender.member()).isEqualTo("mallory");
@@ -237,15 +239,13 @@ class VerifierPoolTest {
     void aPublicPeerAddsToTheChainAtALimitedRate() throws InterruptedException {
         Message flood = new Message.TransactionsMessage(Optional.empty(), Collections.nCopies(17, longTransaction()));
         verifierPool.receive(EVE, flood);
-        verifierPool.receive(EVE, flood);
         assertThat(verifiedInline(17)).isZero();
-        while (Inboxes.next(inbox) == null) {
-            Thread.onSpinWait();
-        }
+        Inboxes.step(inbox);
         while (limits.rate(Resource.TRANSACTION_BYTES).waitNanos(scope(EVE)) == 0) {
             Thread.onSpinWait();
         }
 
+        verifierPool.receive(EVE, flood);
         verifierPool.receive(BOB, flood);
         assertThat(verifiedBy(17)).allMatch(thread -> thread.startsWith("transaction-verifier"));
         assertThat(limits.capacity(Resource.TRANSACTION_QUEUE).used())
@@ -253,7 +253,7 @@ class VerifierPoolTest {
                 .isPositive();
 
         time.pass(Duration.ofSeconds(1));
-        assertThat(verifiedBy(17)).containsOnly("public-transactions-0");
+        assertThat(verifiedBy(17)).hasSize(17);
     }
 
     @Test
@@ -315,60 +315,46 @@ class VerifierPoolTest {
         Message tooLong = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(1 << 20)));
 
         verifierPool.receive(BOB, tooLong);
-        assertThat(verifierPool.dropped()).isZero();
+        assertThat(queues.dropped()).isZero();
         verifierPool.receive(EVE, tooLong);
-        assertThat(verifierPool.dropped()).isEqualTo(1);
+        assertThat(queues.dropped()).isEqualTo(1);
     }
 
     @Test
-    void theTransactionsOfAMadeUpBlockAreNotCached() {
-        SeenTransactions seen = new SeenTransactions(8);
-        Verifier verifier = new Verifier(GENESIS.chain(), recordingScheme(), recordingScheme(), seen);
-        Transaction transaction = transaction(100);
-        BlockHeader header = header(1, transaction.size(), MerkleTree.root(List.of(transaction.bytes())));
+    void theBodyOfABlockIsVerifiedOnlyOnceItIsWanted() throws InterruptedException {
+        verifierPool.receive(BOB, new Message.BlockResponse(block(1), Optional.empty()));
+        assertThat(((Input.Received) Inboxes.next(inbox)).content()).isInstanceOf(Input.Content.UnprovenBlock.class);
+        assertThat(verifyingThreads).isEmpty();
 
-        assertThat(verifier.block(Block.of(header, List.of(transaction)))).isInstanceOf(Verdict.Accepted.class);
-
-        assertThat(verifyingThreads).hasSize(1);
-        assertThat(seen.contains(transaction)).isFalse();
+        queues.verify(BOB, block(1));
+        assertThat(((Input.Received) Inboxes.next(inbox)).content()).isInstanceOf(Input.Content.NewBlock.class);
+        assertThat(verifiedInline(1)).isZero();
     }
 
     @Test
-    void messagesOfTheNextEpochCountInTheTreeUntilTheirPeerLeaves() {
-        Capacity held = limits.capacity(Resource.NEXT_EPOCH);
-        Ingress ingress = new Ingress(
-                Verifier.of(GENESIS, recordingScheme(), recordingScheme()),
-                key -> false,
-                certified,
-                TransactionCheck.NONE,
-                held.open(ResourceScope.NODE, 0)::resize);
+    void aWantedBlockWaitsUntilTheLimitsOfItsEpochAreKnown() {
+        queues.verify(BOB, block(2));
 
-        for (int i = 0; i < 20; i++) {
-            assertThat(ingress.receive(EVE, proposal(2))).isEmpty();
-        }
-        assertThat(held.used()).isPositive().isLessThanOrEqualTo(24 << 20);
-
-        ingress.forget(EVE);
-        assertThat(held.used()).isZero();
+        awaitHeld(1);
+        assertThat(verifyingThreads).isEmpty();
     }
 
-    @Test
-    void theMessagesOfAPublicPeerTakeBoundedMemoryAndAreVerifiedAfterItHasLeft() throws InterruptedException {
-        verificationGate = new CountDownLatch(1);
-        for (int i = 0; i < 20; i++) {
-            verifierPool.receive(EVE, proposal(1));
-        }
-        assertThat(limits.unverifiedBytes()).isPositive().isLessThanOrEqualTo(16 << 20);
+    private static Block block(long epoch) {
+        Transaction transaction = longTransaction();
+        return Block.of(
+                header(epoch, transaction.size(), MerkleTree.root(List.of(transaction.bytes()))), List.of(transaction));
+    }
 
-        verifierPool.forget(EVE);
-        verificationGate.countDown();
+    private long heldBytes() {
+        return limits.capacity(Resource.NEXT_EPOCH).used();
+    }
 
-        for (long left = 20 - verifierPool.dropped(); left > 0; left--) {
-            while (Inboxes.next(inbox) == null) {
-                inbox.await(TimeUnit.MILLISECONDS.toNanos(10));
-            }
+    private void awaitHeld(long bytes) {
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (heldBytes() < bytes && System.nanoTime() - end < 0) {
+            Thread.yield();
         }
-        assertThat(limits.unverifiedBytes()).isZero();
+        assertThat(heldBytes()).isGreaterThanOrEqualTo(bytes);
     }
 
     @Test
@@ -413,7 +399,7 @@ class VerifierPoolTest {
                 subject, Signers.none(4).with(new ValidatorIndex(1)), List.of(Signature.of(new byte[64])));
         verifierPool.receive(BOB, vote(1, 1));
         assertThat(verifiedInline(1)).isEqualTo(1);
-        assertThat(verifierPool.repeated()).isZero();
+        assertThat(queues.repeated()).isZero();
 
         certified.certified(certificate);
         verifierPool.receive(BOB, vote(1, 1));
@@ -422,7 +408,7 @@ class VerifierPoolTest {
 
         assertThat(verifiedInline(1)).as("the vote of another round").isEqualTo(1);
         assertThat(verifyingThreads).isEmpty();
-        assertThat(verifierPool.repeated()).isEqualTo(2);
+        assertThat(queues.repeated()).isEqualTo(2);
     }
 
     @Test
@@ -435,59 +421,6 @@ class VerifierPoolTest {
         verifierPool.receive(BOB, new Message.EvidenceMessage(conflict(2, 1)));
         assertThat(verifiedInline(2)).as("the votes of the other").isZero();
         assertThat(verifyingThreads).isEmpty();
-    }
-
-    @Test
-    void untrustedPeersDoNotDelayTrustedPeers() throws InterruptedException {
-        verificationGate = new CountDownLatch(1);
-        for (int i = 0; i < 1_000; i++) {
-            verifierPool.receive(EVE, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(500 + i))));
-            verifierPool.receive(EVE, vote(1, i + 1));
-        }
-        assertThat(verifiedInline(2))
-                .as("a vote and a transaction, each blocking its own pool")
-                .isZero();
-        verifierPool.receive(BOB, proposal(1));
-
-        assertThat(verifyingThreads.poll(1, TimeUnit.MINUTES).getName())
-                .as("the thread that checks the proposal")
-                .startsWith("verifier-");
-        assertThat(verifyingThreads).isEmpty();
-        verificationGate.countDown();
-    }
-
-    @Test
-    void anUntrustedPeersBlocksTakeNeitherTheRoomNorTheThreadsOfAValidatorsBlocks() throws InterruptedException {
-        verificationGate = new CountDownLatch(1);
-        List<Transaction> body = List.of(longTransaction());
-        BlockHeader header = header(
-                1, Block.bodySize(body), MerkleTree.root(List.of(body.get(0).bytes())));
-        Message block = new Message.BlockResponse(Block.of(header, body), Optional.empty());
-        for (int i = 0; i < 150; i++) {
-            verifierPool.receive(EVE, block);
-        }
-        assertThat(verifiedInline(2)).as("both threads are busy").isZero();
-
-        for (int i = 0; i < 150; i++) {
-            verifierPool.receive(BOB, block);
-        }
-
-        assertThat(verifierPool.dropped()).isZero();
-        assertThat(verifiedInline(2)).as("two other threads").isZero();
-    }
-
-    @Test
-    void madeUpBlocksOfThePublicTakeBoundedMemory() {
-        verificationGate = new CountDownLatch(1);
-        List<Transaction> body = List.of(longTransaction());
-        BlockHeader header = header(
-                1, Block.bodySize(body), MerkleTree.root(List.of(body.get(0).bytes())));
-
-        for (int i = 0; i < 1_000; i++) {
-            verifierPool.receive(EVE, new Message.BlockResponse(Block.of(header, body), Optional.empty()));
-        }
-
-        assertThat(limits.unverifiedBytes()).isPositive().isLessThanOrEqualTo(40 << 20);
     }
 
     @Test
@@ -527,52 +460,12 @@ class VerifierPoolTest {
     }
 
     @Test
-    void aPoolPausesUntilTheReplicaTakesItsLongMessages() throws InterruptedException {
-        Message transactions =
-                new Message.TransactionsMessage(Optional.empty(), Collections.nCopies(8, longTransaction()));
-        for (int i = 0; i < 20; i++) {
-            verifierPool.receive(BOB, transactions);
-        }
+    void votesAreHeldForTheNextTwoEpochsOnly() {
+        verifierPool.receive(BOB, vote(4, 1));
+        assertThat(heldBytes()).isZero();
 
-        for (int taken = 0; taken < 20; taken++) {
-            while (inbox.isEmpty()) {
-                inbox.await(TimeUnit.SECONDS.toNanos(1));
-            }
-            assertThat(verifyingThreads.size() / 8 - taken)
-                    .as("verified messages of 1 MiB")
-                    .isLessThanOrEqualTo(8);
-            assertThat(Inboxes.next(inbox)).isNotNull();
-        }
-        assertThat(verifierPool.dropped()).isZero();
-    }
-
-    @Test
-    void messagesForAFutureEpochAreLimitedInBytes() throws InterruptedException {
-        Message proposal = proposal(2);
-        for (int i = 1; i <= 100; i++) {
-            verifierPool.receive(i % 2 == 0 ? BOB : CHARLIE, proposal);
-            for (long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-                    verifierPool.held() + verifierPool.dropped() < i && System.nanoTime() < end; ) {
-                Thread.onSpinWait();
-            }
-        }
-        assertThat(verifierPool.held() + verifierPool.dropped()).isEqualTo(100);
-        assertThat(verifierPool.held()).as("of 100, each of 2 MiB").isBetween(5, 25);
-
-        sets = sets.with(new Epoch(2), GENESIS.validators(), GENESIS.limits());
-        verifierPool.onEpoch();
-        assertThat(verifierPool.held()).isZero();
-        assertThat(verifiedInline(1)).isZero();
-    }
-
-    @Test
-    void messagesOfADistantEpochAreDropped() {
-        verifierPool.receive(BOB, vote(2, 1));
-        verifierPool.receive(BOB, vote(1_000, 1));
-
-        assertThat(verifierPool.held()).isEqualTo(1);
-        verifierPool.forget(BOB);
-        assertThat(verifierPool.held()).isZero();
+        verifierPool.receive(BOB, vote(3, 1));
+        assertThat(heldBytes()).isPositive();
     }
 
     @Test
@@ -583,28 +476,9 @@ class VerifierPoolTest {
         assertThat(verifyingThreads).isEmpty();
         sets = sets.with(new Epoch(2), GENESIS.validators(), GENESIS.limits());
 
-        verifierPool.onEpoch();
+        queues.onEpoch();
 
         assertThat(verifiedInline(20)).isZero();
-    }
-
-    @Test
-    void keptMessagesOfUntrustedPeersStayOnTheUntrustedPeersThread() throws InterruptedException {
-        for (int view = 1; view <= 20; view++) {
-            verifierPool.receive(EVE, vote(2, view));
-        }
-        while (verifierPool.held() < 20) {
-            Thread.onSpinWait();
-        }
-        sets = sets.with(new Epoch(2), GENESIS.validators(), GENESIS.limits());
-
-        verifierPool.onEpoch();
-
-        for (int i = 0; i < 20; i++) {
-            Thread checker = verifyingThreads.poll(1, TimeUnit.MINUTES);
-            assertThat(checker).isNotNull();
-            assertThat(checker.getName()).startsWith("public-verifier");
-        }
     }
 
     @Test

@@ -1,0 +1,207 @@
+package io.quorate.protocol.limits;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Charges for a resource that is spent, such as processor time. What a scope spends becomes a debt of the ancestor
+ * that has the limit, and is paid off as time passes. Everybody below waits while that debt exceeds the burst, so the sum
+ * is bounded however many scopes there are.
+ *
+ * <p>Below that ancestor, siblings in debt have equal shares. A scope that is over its share at every level waits
+ * already when half of the burst is used. So heavy users get all that is left over, and the other half stays for light
+ * ones. Thread-safe.
+ */
+public final class Rate {
+    /** Further scopes count only against their ancestors. */
+    static final int MAX_ACCOUNTS = 4_096;
+
+    /** A task that took longer than this many times its processor time has waited for the disk or the collector. */
+    private static final int MAX_SLOWDOWN = 8;
+
+    private static final long SWEEP_NANOS = 100_000_000;
+
+    private final Limit limit;
+    private final WorkClocks clocks;
+    private final Consumer<ResourceScope> exceeded;
+    private final long burstNanos;
+    private final long maxDebtNanos;
+    private final Map<ResourceScope, Account> accounts = new LinkedHashMap<>();
+    private long sweptAt;
+
+    private static final class Account {
+        private final @Nullable Account parent;
+        private long paidOffAt;
+        private int children;
+
+        Account(@Nullable Account parent, long now) {
+            this.parent = parent;
+            this.paidOffAt = now;
+        }
+
+        long debt(long now) {
+            return Math.max(0, paidOffAt - now);
+        }
+    }
+
+    /** Creates a rate that is part of no {@link LimitTree}. */
+    public Rate(Limit limit, WorkClocks clocks) {
+        this(limit, clocks, scope -> {});
+    }
+
+    Rate(Limit limit, WorkClocks clocks, Consumer<ResourceScope> exceeded) {
+        this.limit = limit;
+        this.clocks = clocks;
+        this.exceeded = exceeded;
+        this.burstNanos = limit.burst().toNanos();
+        this.maxDebtNanos = burstNanos / 2 + limit.maxWait().toNanos();
+        this.sweptAt = nanos();
+    }
+
+    /** The time of the monotonic clock by which debts are paid off. */
+    public long nanos() {
+        return clocks.nanos().getAsLong();
+    }
+
+    /** The processor time that the calling thread has used, in nanoseconds. */
+    public long cpuNanos() {
+        return clocks.cpuNanos().getAsLong();
+    }
+
+    /** The part of a scope's path from the ancestor with the limit on; empty if there is none. */
+    private List<ResourceScope> limited(ResourceScope scope) {
+        List<ResourceScope> path = scope.path();
+        for (int depth = 0; depth < path.size(); depth++) {
+            if (limit.at(path.get(depth)) != Long.MAX_VALUE) {
+                return path.subList(depth, path.size());
+            }
+        }
+        return List.of();
+    }
+
+    /** How long a scope has to wait before it spends more, in nanoseconds; 0 if it does not have to. */
+    public long waitNanos(ResourceScope scope) {
+        List<ResourceScope> path = limited(scope);
+        return path.isEmpty() ? 0 : waitNanos(path);
+    }
+
+    private synchronized long waitNanos(List<ResourceScope> path) {
+        long now = nanos();
+        long common = debt(path.get(0), now);
+        if (common <= burstNanos / 2) {
+            return 0;
+        }
+        long overShare = path.stream()
+                .skip(1)
+                .filter(scope -> debt(scope, now) > burstNanos / 2)
+                .count();
+        long allowed = burstNanos - burstNanos / 2 * overShare / Math.max(1, path.size() - 1);
+        return Math.min(Math.max(0, common - allowed), limit.maxWait().toNanos());
+    }
+
+    private long debt(ResourceScope scope, long now) {
+        Account account = accounts.get(scope);
+        return account == null ? 0 : account.debt(now);
+    }
+
+    /** Charges for what was spent, and returns the {@linkplain #waitNanos wait}. */
+    public long charge(ResourceScope scope, long amount) {
+        List<ResourceScope> path = limited(scope);
+        if (path.isEmpty()) {
+            return 0;
+        }
+        add(path, amount);
+        long wait = waitNanos(path);
+        if (wait > 0) {
+            exceeded.accept(scope);
+        }
+        return wait;
+    }
+
+    /** Charges for what is about to be spent. Returns false and charges nothing if the scope has to wait. */
+    public boolean tryCharge(ResourceScope scope, long amount) {
+        List<ResourceScope> path = limited(scope);
+        if (path.isEmpty()) {
+            return true;
+        }
+        synchronized (this) {
+            if (waitNanos(path) == 0) {
+                add(path, amount);
+                return true;
+            }
+        }
+        exceeded.accept(scope);
+        return false;
+    }
+
+    /**
+     * Runs a task on this thread, charges for its processor time, and returns the {@linkplain #waitNanos wait}. A scope
+     * that is not reserved also pays for the time in which the task waited for a core. So it gets less of a busy
+     * machine, on which consensus needs the time.
+     */
+    public long run(ResourceScope scope, Runnable task) {
+        if (limited(scope).isEmpty()) {
+            task.run();
+            return 0;
+        }
+        long begin = nanos();
+        long cpuBegin = cpuNanos();
+        long wait;
+        try {
+            task.run();
+        } finally {
+            long cpu = cpuNanos() - cpuBegin;
+            long elapsed = scope.isReserved() ? 0 : nanos() - begin;
+            wait = charge(scope, Math.max(cpu, Math.min(elapsed, MAX_SLOWDOWN * cpu)));
+        }
+        return wait;
+    }
+
+    private synchronized void add(List<ResourceScope> path, long amount) {
+        long now = nanos();
+        sweep(now);
+        double price = amount * 1e9 / (double) limit.at(path.get(0));
+        Account parent = null;
+        for (ResourceScope scope : path) {
+            Account account = accounts.get(scope);
+            if (account == null) {
+                if (parent != null && accounts.size() >= MAX_ACCOUNTS) {
+                    return;
+                }
+                account = new Account(parent, now);
+                accounts.put(scope, account);
+                if (parent != null) {
+                    parent.children++;
+                }
+            }
+            price *= parent == null ? 1 : parent.children;
+            account.paidOffAt = now + (long) Math.min((double) maxDebtNanos, (double) account.debt(now) + price);
+            parent = account;
+        }
+    }
+
+    private void sweep(long now) {
+        if (now - sweptAt < SWEEP_NANOS) {
+            return;
+        }
+        sweptAt = now;
+        boolean removed = true;
+        while (removed) {
+            removed = accounts.values().removeIf(account -> {
+                boolean settled = account.children == 0 && account.debt(now) == 0;
+                if (settled && account.parent != null) {
+                    account.parent.children--;
+                }
+                return settled;
+            });
+        }
+    }
+
+    /** Number of scopes whose debts are tracked. */
+    synchronized int accounts() {
+        return accounts.size();
+    }
+}

@@ -1,0 +1,176 @@
+package io.quorate.protocol.limits;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A position in the tree of limits. It is a value: equal paths are one scope.
+ *
+ * <pre>
+ *   node - members    - member  - validator - connection
+ *                               - nodes     - connection
+ *                               - signer
+ *        - operator   - client
+ *        - public     - network - host      - connection
+ *        - handshakes - network - host
+ * </pre>
+ */
+public final class ResourceScope {
+    /** The kinds of scopes. A {@link Limit} has its numbers by these. */
+    public enum Level {
+        NODE,
+        MEMBERS,
+        MEMBER,
+        /** The connections of a member that prove its consensus key. */
+        VALIDATOR,
+        /** All other connections of a member. */
+        NODES,
+        /** The transactions that a member signed, whichever peer delivers them. */
+        SIGNER,
+        OPERATOR,
+        /** The callers with one token, or those on this machine without any. */
+        CLIENT,
+        PUBLIC,
+        /** Peers that have not been admitted yet. */
+        HANDSHAKES,
+        NETWORK,
+        HOST,
+        CONNECTION;
+
+        /** The levels that {@link ResourceScope#branch} can return. */
+        public static final List<Level> BRANCHES = List.of(NODE, MEMBERS, OPERATOR, PUBLIC, HANDSHAKES);
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** The root. */
+    public static final ResourceScope NODE = new ResourceScope(List.of(), Level.NODE, "");
+
+    /** The callers on this machine that have no token. */
+    public static final ResourceScope LOCAL = client("");
+
+    private final List<ResourceScope> path;
+    private final Level level;
+    private final String name;
+    private final int hash;
+
+    private ResourceScope(List<ResourceScope> ancestors, Level level, String name) {
+        this.level = level;
+        this.name = name;
+        this.hash = 31 * (31 * ancestors.hashCode() + level.name().hashCode()) + name.hashCode();
+        List<ResourceScope> all = new ArrayList<>(ancestors);
+        all.add(this);
+        this.path = List.copyOf(all);
+    }
+
+    private ResourceScope child(Level below, String called) {
+        return new ResourceScope(path, below, called);
+    }
+
+    /** The connections of a member's validator. */
+    public static ResourceScope validatorOf(String member) {
+        return member(member).child(Level.VALIDATOR, "");
+    }
+
+    /** The other connections of a member. Together they get as much as its validator. */
+    public static ResourceScope nodesOf(String member) {
+        return member(member).child(Level.NODES, "");
+    }
+
+    /**
+     * The transactions that a member signed.
+     *
+     * @param lane whether these are its owner requests, revocations and evidence, which a stolen instance key must not
+     *     be able to delay
+     */
+    public static ResourceScope signer(String member, boolean lane) {
+        return member(member).child(Level.SIGNER, lane ? "lane" : "");
+    }
+
+    private static ResourceScope member(String member) {
+        return NODE.child(Level.MEMBERS, "").child(Level.MEMBER, member);
+    }
+
+    /** The callers with the token of this name. */
+    public static ResourceScope client(String token) {
+        return NODE.child(Level.OPERATOR, "").child(Level.CLIENT, token);
+    }
+
+    /** A host that belongs to no member and has no token. */
+    public static ResourceScope publicHost(String network, String host) {
+        return host(Level.PUBLIC, network, host);
+    }
+
+    /** A host whose connections are still in the handshake. */
+    public static ResourceScope handshake(String network, String host) {
+        return host(Level.HANDSHAKES, network, host);
+    }
+
+    private static ResourceScope host(Level branch, String network, String host) {
+        return NODE.child(branch, "").child(Level.NETWORK, network).child(Level.HOST, host);
+    }
+
+    /** One connection within this scope. */
+    public ResourceScope connection(String id) {
+        return child(Level.CONNECTION, id);
+    }
+
+    /** The level directly below the root; for the root its own. */
+    public Level branch() {
+        return path.get(Math.min(1, path.size() - 1)).level;
+    }
+
+    /** Whether the scope belongs to a member or to the operator. Anybody can create any number of the others. */
+    public boolean isReserved() {
+        return branch() == Level.MEMBERS || branch() == Level.OPERATOR;
+    }
+
+    /** Whether the scope is, or is within, that of a member's validator. */
+    public boolean isValidator() {
+        return path.size() > 3 && path.get(3).level == Level.VALIDATOR;
+    }
+
+    /** The name of the member that the scope is, or is within. */
+    Optional<String> memberName() {
+        return path.size() > 2 && path.get(2).level == Level.MEMBER ? Optional.of(path.get(2).name) : Optional.empty();
+    }
+
+    Level level() {
+        return level;
+    }
+
+    /** The root first, this scope last. */
+    List<ResourceScope> path() {
+        return path;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other == this
+                || (other instanceof ResourceScope that
+                        && hash == that.hash
+                        && level == that.level
+                        && name.equals(that.name)
+                        && (level == Level.NODE || parent().equals(that.parent())));
+    }
+
+    /** The scope above; for the root itself. */
+    public ResourceScope parent() {
+        return path.get(Math.max(0, path.size() - 2));
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
+    }
+
+    @Override
+    public String toString() {
+        String own = name.isEmpty() ? level.label() : name;
+        return path.size() <= 2 ? own : parent() + "/" + own;
+    }
+}

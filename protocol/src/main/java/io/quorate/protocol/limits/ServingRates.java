@@ -1,0 +1,40 @@
+package io.quorate.protocol.limits;
+
+/** The two rates that every answer to a peer is charged to: its bytes and its time (network.md, Serving). Thread-safe. */
+public final class ServingRates {
+    /** An answer costs at least this much time, because other threads still have to encode and send it. */
+    private static final long MIN_ANSWER_NANOS = 100_000;
+
+    private final Rate bytes;
+    private final Rate time;
+
+    public ServingRates(LimitTree limits) {
+        this.bytes = limits.rate(Resource.SERVED_BYTES);
+        this.time = limits.rate(Resource.SERVING_TIME);
+    }
+
+    /** Returns how long a scope has to wait for its next answer, in nanoseconds. */
+    public long waitNanos(ResourceScope scope) {
+        return Math.max(bytes.waitNanos(scope), time.waitNanos(scope));
+    }
+
+    /** Prepares an answer, and charges a scope for the time that passes, also while it waits for the disk. */
+    public void answer(ResourceScope scope, Runnable answer) {
+        answer(scope, MIN_ANSWER_NANOS, answer);
+    }
+
+    /** Does the same for an answer that costs at least {@code minNanos}. */
+    public void answer(ResourceScope scope, long minNanos, Runnable answer) {
+        long begin = time.nanos();
+        try {
+            answer.run();
+        } finally {
+            time.charge(scope, Math.max(minNanos, time.nanos() - begin));
+        }
+    }
+
+    /** Charges a scope for bytes that are sent to it. */
+    public void sent(ResourceScope scope, long count) {
+        bytes.charge(scope, count);
+    }
+}

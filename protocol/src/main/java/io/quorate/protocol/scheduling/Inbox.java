@@ -1,0 +1,265 @@
+package io.quorate.protocol.scheduling;
+
+import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.Scheduler;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.Message;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Queues the inputs of the replica, and divides them into steps (network.md, Scheduling). Steps of consensus inputs
+ * alternate with steps of bulk inputs, and in both the senders take turns. Adding never waits for the replica.
+ *
+ * <p>When the memory for waiting messages is full, the sender that holds the most loses an input. Peers send votes and
+ * certificates again after the next status, and transactions with a later pass. Thread-safe, but only the replica's thread
+ * may take steps.
+ */
+public final class Inbox {
+    /** The weight of the inputs of a bulk step: as many transactions as one message or one client's batch holds. */
+    public static final int BULK_PER_STEP = Limits.MAX_FORWARDED;
+
+    /** More inputs in a consensus step would delay the votes that its first inputs cause. */
+    static final int CONSENSUS_PER_STEP = 512;
+
+    /** Several views' worth, so that an honest validator's inputs rarely wait for a further step. */
+    static final int CONSENSUS_PER_SENDER = 32;
+
+    /** A waiting message counts at least this much, which bounds the length of a queue. */
+    static final long MIN_QUEUED_BYTES = 2_048;
+
+    private static final int OWN_CAPACITY = 65_536;
+
+    private final LimitTree limits;
+    private final Capacity consensusRoom;
+    private final Capacity bulkRoom;
+    private final Scheduler<Item> consensus = new Scheduler<>();
+    private final Scheduler<Item> bulk = new Scheduler<>();
+    private volatile Runnable wake = () -> {};
+
+    // guarded by this
+    private final Deque<Input> own = new ArrayDeque<>();
+    private long bulkTaken;
+    private long maxBulkBeforeProposal;
+    private long dropped;
+
+    // used only by the replica's thread
+    private boolean bulkIsNext;
+    /** The senders that had a turn in the last consensus step, with the time that they were charged. */
+    private Map<ResourceScope, Long> lastStep = Collections.emptyMap();
+
+    /** @param bulkBefore the value of {@link #bulkTaken} when the input arrived */
+    private record Item(Input input, long bulkBefore) {}
+
+    public Inbox(LimitTree limits) {
+        this.limits = limits;
+        this.consensusRoom = limits.capacity(Resource.CONSENSUS_QUEUE);
+        this.bulkRoom = limits.capacity(Resource.BULK_QUEUE);
+    }
+
+    /** Sets the action that wakes the replica. An input that is not urgent does not run it, and waits for the next step. */
+    public void onUrgent(Runnable action) {
+        wake = action;
+    }
+
+    /** Adds an event of the node itself, such as a new connection or a signer's answer; false if it was dropped. */
+    public boolean offer(Input input) {
+        boolean room;
+        synchronized (this) {
+            room = own.size() < OWN_CAPACITY && own.add(input);
+            dropped += room ? 0 : 1;
+        }
+        wake.run();
+        return room;
+    }
+
+    /** Adds transactions of this node's clients, who together are one sender; false if they were dropped. They are never evicted. */
+    public boolean submit(Input.Submitted input) {
+        return add(bulk, bulkRoom, ResourceScope.LOCAL, MIN_QUEUED_BYTES, input);
+    }
+
+    /** Adds an input that came over a peer's connection and takes this much memory; false if it was dropped. */
+    boolean offer(ResourceScope connection, Input input, long bytes) {
+        boolean isBulk =
+                !connection.isReserved() || (input instanceof Input.Received received && isBulk(received.message()));
+        return isBulk
+                ? add(bulk, bulkRoom, connection, bytes, input)
+                : add(consensus, consensusRoom, connection, bytes, input);
+    }
+
+    private static boolean isBulk(Message message) {
+        return switch (message.kind()) {
+            case PROPOSAL, VOTE, CERTIFICATE, STATUS, VOTE_REQUEST, EVIDENCE, HISTORY_REQUEST, SNAPSHOT -> false;
+            case TRANSACTIONS, BLOCK_REQUEST, RANGE_REQUEST, BLOCK_RESPONSE, HISTORY_RESPONSE -> true;
+        };
+    }
+
+    private boolean add(Scheduler<Item> lane, Capacity room, ResourceScope scope, long bytes, Input input) {
+        boolean added;
+        // The lock keeps bulk work from being counted against an input that is not in its lane yet.
+        synchronized (this) {
+            added = lane.add(new Scheduler.Task<>(scope, room, bytes, new Item(input, bulkTaken), this::countDropped));
+        }
+        // A full queue may contain only inputs that were not urgent.
+        if (!added || !(input instanceof Input.Received received) || received.isUrgent()) {
+            wake.run();
+        }
+        return added;
+    }
+
+    private synchronized void countDropped() {
+        dropped++;
+    }
+
+    /**
+     * Passes the inputs of the next step to the replica. Call this if the inbox is not empty or a timer is due.
+     *
+     * @param dueTimers removes the timers that are due. Only a consensus step calls it
+     */
+    public void takeStep(Supplier<List<Timer>> dueTimers, Consumer<Input> replica) {
+        if (!bulkIsNext || bulk.isEmpty()) {
+            List<Timer> timers = dueTimers.get();
+            if (!timers.isEmpty() || hasOwn() || !consensus.isEmpty()) {
+                // Inputs come before timers: after a stall, a proposal that has arrived must not be nullified.
+                takeConsensus(replica);
+                timers.forEach(timer -> replica.accept(new Input.Fired(timer)));
+                bulkIsNext = true;
+                return;
+            }
+        }
+        takeBulk(replica);
+        bulkIsNext = false;
+    }
+
+    private void takeConsensus(Consumer<Input> replica) {
+        Map<ResourceScope, Long> used = new LinkedHashMap<>();
+        takeOwn(replica);
+        for (int taken = 0; taken < CONSENSUS_PER_STEP; taken++) {
+            Optional<Scheduler.Task<Item>> next = consensus.poll(task -> hasTimeLeft(used, task));
+            if (next.isEmpty()) {
+                break;
+            }
+            measureWait(next.get());
+            long nanos = run(consensus, next.get(), replica);
+            used.merge(
+                    next.get().scope().parent(),
+                    Math.max(nanos, Scheduler.MAX_TURN_NANOS / CONSENSUS_PER_SENDER),
+                    Long::sum);
+        }
+        lastStep = used;
+    }
+
+    private static boolean hasTimeLeft(Map<ResourceScope, Long> used, Scheduler.Task<Item> task) {
+        return used.getOrDefault(task.scope().parent(), 0L) < Scheduler.MAX_TURN_NANOS;
+    }
+
+    /** Measures how much other senders delay a proposal, so one that has waited behind its own sender's inputs does not count. */
+    private synchronized void measureWait(Scheduler.Task<Item> task) {
+        if (task.work().input() instanceof Input.Received received
+                && received.message() instanceof Message.ProposalMessage
+                && hasTimeLeft(lastStep, task)) {
+            maxBulkBeforeProposal =
+                    Math.max(maxBulkBeforeProposal, bulkTaken - task.work().bulkBefore());
+        }
+    }
+
+    private void takeBulk(Consumer<Input> replica) {
+        int taken = 0;
+        long nanos = 0;
+        while (taken < BULK_PER_STEP && nanos < Scheduler.MAX_TURN_NANOS) {
+            int left = BULK_PER_STEP - taken;
+            Optional<Scheduler.Task<Item>> next =
+                    bulk.poll(task -> weight(task.work().input()) <= left);
+            if (next.isEmpty()) {
+                return;
+            }
+            int weight = weight(next.get().work().input());
+            taken += weight;
+            synchronized (this) {
+                bulkTaken += weight;
+            }
+            nanos += run(bulk, next.get(), replica);
+        }
+    }
+
+    /** Passes one input to the replica, and returns the nanoseconds for which its sender is charged. */
+    private long run(Scheduler<Item> lane, Scheduler.Task<Item> task, Consumer<Input> replica) {
+        // The replica must learn of a connection before it gets that peer's messages.
+        takeOwn(replica);
+        long begin = limits.nanos();
+        replica.accept(task.work().input());
+        long nanos = limits.nanos() - begin;
+        lane.charge(task.scope(), nanos);
+        return nanos;
+    }
+
+    private void takeOwn(Consumer<Input> replica) {
+        List<Input> events;
+        synchronized (this) {
+            if (own.isEmpty()) {
+                return;
+            }
+            events = List.copyOf(own);
+            own.clear();
+        }
+        events.forEach(replica);
+    }
+
+    /** The work of a bulk input, counted in transactions. No input weighs more than a step, so each fits into one. */
+    private static int weight(Input input) {
+        int transactions = 1;
+        if (input instanceof Input.Submitted submitted) {
+            transactions = submitted.transactions().size();
+        } else if (input instanceof Input.Received received) {
+            Message message = received.message();
+            transactions = switch (message.kind()) {
+                case TRANSACTIONS ->
+                    ((Message.TransactionsMessage) message).transactions().size();
+                case BLOCK_RESPONSE ->
+                    ((Message.BlockResponse) message).block().transactions().size();
+                case PROPOSAL,
+                        VOTE,
+                        CERTIFICATE,
+                        STATUS,
+                        VOTE_REQUEST,
+                        BLOCK_REQUEST,
+                        RANGE_REQUEST,
+                        EVIDENCE,
+                        HISTORY_REQUEST,
+                        HISTORY_RESPONSE,
+                        SNAPSHOT -> 1;
+            };
+        }
+        return Math.max(1, Math.min(BULK_PER_STEP, transactions));
+    }
+
+    private synchronized boolean hasOwn() {
+        return !own.isEmpty();
+    }
+
+    public boolean isEmpty() {
+        return !hasOwn() && consensus.isEmpty() && bulk.isEmpty();
+    }
+
+    /** Number of inputs dropped so far. */
+    public synchronized long dropped() {
+        return dropped;
+    }
+
+    /** The most bulk work so far, in transactions, that the replica took while a member's proposal waited for it. */
+    public synchronized long maxBulkBeforeProposal() {
+        return maxBulkBeforeProposal;
+    }
+}

@@ -1,0 +1,133 @@
+package io.quorate.protocol.scheduling;
+
+import io.quorate.protocol.codec.MessageSize;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.Scheduler;
+import io.quorate.protocol.limits.ServingRates;
+import io.quorate.protocol.limits.Slice;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.Network;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Answers requests for ranges of final blocks (network.md, Serving). It reads one block in each slice, outside the replica's
+ * thread, so a slow disk delays no vote. An answer that exceeds its peer's share waits. Thread-safe.
+ */
+public final class RangeServer {
+    private final BlockStore store;
+    private final Supplier<Height> released;
+    private final Network network;
+    private final PeerLimits limits;
+    private final ServingRates rates;
+    private final Scheduler<Slice> queue;
+
+    /** The unfinished answer to each peer. A peer waits for one range at a time, so a new request ends the previous answer. */
+    private final Map<PeerId, Answer> answers = Collections.synchronizedMap(new TreeMap<>());
+
+    /**
+     * Creates a server whose slices the caller must run: see {@link #queue}.
+     *
+     * @param released the final height after the replica's last complete step. The store may hold a higher block already,
+     *     whose finalization contains a vote of this node that is not durable yet (consensus.md, Persist before send)
+     */
+    public RangeServer(BlockStore store, Supplier<Height> released, Network network, PeerLimits limits) {
+        this.store = store;
+        this.released = released;
+        this.network = network;
+        this.limits = limits;
+        this.rates = new ServingRates(limits.tree());
+        this.queue = new Scheduler<>(rates::waitNanos);
+    }
+
+    /** Returns the slices that wait for a worker. */
+    public Scheduler<Slice> queue() {
+        return queue;
+    }
+
+    /** Queues a request. Never blocks. */
+    public void receive(PeerId from, Message.RangeRequest request) {
+        Answer answer = new Answer(from, request);
+        answers.put(from, answer);
+        answer.enqueue();
+    }
+
+    private final class Answer implements Slice {
+        private final PeerId peer;
+        private final ResourceScope scope;
+        private final Message.RangeRequest request;
+        private int blocks;
+        private long bodyBytes;
+        private long certificateBytes;
+        private boolean hasMore;
+
+        Answer(PeerId peer, Message.RangeRequest request) {
+            this.peer = peer;
+            this.scope = limits.sender(peer);
+            this.request = request;
+        }
+
+        void enqueue() {
+            queue.add(
+                    new Scheduler.Task<>(scope, limits.tree().capacity(Resource.QUEUED_REQUESTS), 1, this, this::end));
+        }
+
+        private void end() {
+            answers.remove(peer, this);
+        }
+
+        @Override
+        public Runnable run() {
+            hasMore = false;
+            if (answers.get(peer) == this) {
+                rates.answer(scope, this::sendNext);
+            }
+            return hasMore ? this::enqueue : this::end;
+        }
+
+        private void sendNext() {
+            Height height = request.from().plus(blocks);
+            Optional<Block> block = height.isAfter(released.get())
+                    ? Optional.empty()
+                    : BlockStore.ifReadable(() -> store.block(height));
+            if (block.isEmpty()) {
+                return;
+            }
+            Optional<Certificate> finalization = BlockStore.ifReadable(() -> finalization(height));
+            Message response = new Message.BlockResponse(block.get(), finalization);
+            rates.sent(scope, MessageSize.of(response));
+            network.send(peer, response);
+            blocks++;
+            bodyBytes += block.get().header().bodySize();
+            certificateBytes += finalization.map(Certificate::signatureBytes).orElse(0);
+            hasMore = blocks < Math.min(request.count(), Message.RangeRequest.MAX_BLOCKS)
+                    && bodyBytes < Message.RangeRequest.MAX_BYTES
+                    && certificateBytes < Message.RangeRequest.MAX_CERTIFICATE_BYTES;
+        }
+
+        private Optional<Certificate> finalization(Height height) {
+            Optional<Certificate> own = store.finalization(height);
+            if (own.isPresent() || blocks > 0 || store.oldest().isAfter(height)) {
+                return own;
+            }
+            // The first block always comes with a proof, if necessary the finalization of a descendant. Otherwise the
+            // peer could not use a range in which no block has its own.
+            return store.finalizationFrom(height).filter(this::isReleased);
+        }
+
+        private boolean isReleased(Certificate finalization) {
+            Optional<Block> block = store.block(finalization.subject().block());
+            return block.isPresent() && !block.get().height().isAfter(released.get());
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.quorate.protocol.scheduling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.Scheduler;
+import io.quorate.protocol.limits.WorkClocks;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** network.md, Scheduling. */
+class InboxTest {
+    private static final Message REQUEST = new Message.VoteRequest(Round.of(1, 1));
+    private static final Message PASS = new Message.TransactionsMessage(Optional.empty(), List.of());
+
+    private long nanos;
+    private long nanosPerInputOfMallory;
+    private int connections;
+    private final List<Timer> timers = new ArrayList<>();
+    private final Inbox inbox = new Inbox(new LimitTree(WorkClocks.of(() -> nanos)));
+
+    private boolean offer(ResourceScope sender, String name, Message message, long bytes) {
+        return inbox.offer(
+                sender.connection("" + connections),
+                new Input.Received(new PeerId(name), message, false, new Input.Content.Ignored()),
+                bytes);
+    }
+
+    private void offer(String member, Message message, int times) {
+        for (int i = 0; i < times; i++) {
+            assertThat(offer(ResourceScope.validatorOf(member), member, message, Inbox.MIN_QUEUED_BYTES))
+                    .isTrue();
+        }
+    }
+
+    /** The senders of the inputs that one step takes. */
+    private List<String> step() {
+        List<String> senders = new ArrayList<>();
+        inbox.takeStep(() -> List.copyOf(timers), input -> {
+            String sender = input instanceof Input.Received received
+                    ? received.from().text()
+                    : input.getClass().getSimpleName();
+            nanos += sender.equals("mallory") ? nanosPerInputOfMallory : 0;
+            senders.add(sender);
+        });
+        return senders;
+    }
+
+    @Test
+    void aMemberThatFillsTheInboxOverManyConnectionsLosesOnlyItsOwnInputs() {
+        offer("bob", REQUEST, 1);
+        for (; connections < 100; connections++) {
+            offer(ResourceScope.nodesOf("eve"), "node of eve", REQUEST, 1 << 20);
+        }
+        offer("eve", REQUEST, 1);
+
+        assertThat(inbox.dropped()).as("of 100 MiB, with room for 40").isEqualTo(61);
+        assertThat(step()).contains("bob", "eve");
+    }
+
+    @Test
+    void takenInputsFreeTheirMemory() {
+        for (int i = 0; i < 100; i++) {
+            assertThat(offer(ResourceScope.validatorOf("bob"), "bob", REQUEST, 30 << 20))
+                    .isTrue();
+            step();
+        }
+    }
+
+    @Test
+    void aSendersBacklogDelaysAnotherByOneInputAndIsSpreadOverSteps() {
+        offer("mallory", REQUEST, 1_000);
+        offer("bob", REQUEST, 1);
+
+        assertThat(step()).startsWith("mallory", "bob").hasSize(Inbox.CONSENSUS_PER_SENDER + 1);
+        assertThat(step()).hasSize(Inbox.CONSENSUS_PER_SENDER);
+    }
+
+    @Test
+    void consensusStepsAlternateWithBoundedBulkSteps() {
+        offer("mallory", PASS, 1_000);
+        offer("bob", REQUEST, 100);
+
+        assertThat(step()).containsOnly("bob");
+        assertThat(step()).containsOnly("mallory").hasSize(Inbox.BULK_PER_STEP);
+        assertThat(step()).containsOnly("bob");
+    }
+
+    @Test
+    void slowInputsEndTheirSendersTurnsInAStep() {
+        nanosPerInputOfMallory = Scheduler.MAX_TURN_NANOS;
+        offer("mallory", REQUEST, 10);
+        offer("mallory", PASS, 10);
+        offer("bob", REQUEST, 2);
+
+        assertThat(step()).containsExactly("mallory", "bob", "bob");
+        assertThat(step()).as("a bulk step").containsExactly("mallory");
+    }
+
+    @Test
+    void theNodesOwnEventsComeFirstAndTimersLast() {
+        timers.add(new Timer.Tick());
+        offer("bob", REQUEST, 1);
+        inbox.offer(new Input.Connected(new PeerId("bob"), Optional.empty()));
+
+        assertThat(step()).containsExactly("Connected", "bob", "Fired");
+    }
+}

@@ -1,0 +1,190 @@
+package io.quorate.simulator.cluster;
+
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.protocol.memory.MemoryBlockStore;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.replica.Replica;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.Violation;
+import io.quorate.simulator.network.SimulatedNetwork;
+import io.quorate.simulator.scenario.BehaviorKind;
+import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.time.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The last phase of a run. The network is timely and all honest nodes are up, while the Byzantine validators go on. A client
+ * writes through one honest node after another. Each write must be final there within a bound, and no honest validator may lose
+ * reputation in an epoch that lies within the phase (simulation.md, Invariants).
+ */
+final class TimelyPhase {
+    /** The Deltas for the view in which a write arrives, for its own view, and for a further one that makes it final. */
+    private static final long BASE_DELTAS = 6;
+
+    /** The view timer, and the time in which the others follow into the next view. */
+    private static final long DELTAS_PER_FAULTY_VIEW = 4;
+
+    /** The allowance that one faulty leader can cause for another's view. */
+    private static final long DELTAS_AFTER_A_NULLIFIED_VIEW = 4;
+
+    private static final int MIN_WRITES = 3;
+
+    /** A late write is reported only at the end, so that it does not hide a loss of reputation, or after this many. */
+    private static final int MAX_LATE_WRITES = 30;
+
+    /** Against a saboteur, the writes go on until this many whole epochs were judged. */
+    private static final int SABOTAGED_EPOCHS = 1;
+
+    private final World world;
+    private final Scenario scenario;
+    private final LivenessPhase liveness;
+    private final SeededRandom random;
+
+    /** The reputation of each honest validator at the start of the current epoch, if that began during the phase. */
+    private final Map<Integer, Integer> reputations = new TreeMap<>();
+
+    private final List<String> lateWrites = new ArrayList<>();
+    private Epoch epoch = Epoch.ZERO;
+    private int epochsBegun;
+
+    TimelyPhase(World world, LivenessPhase liveness) {
+        this.world = world;
+        this.scenario = world.scenario();
+        this.liveness = liveness;
+        this.random = SeededRandom.of(scenario.seed(), "timely phase");
+    }
+
+    /** The time in which an honest node verifies and executes a full block, while another of its threads is busy. */
+    static long computingMicros(Scenario scenario) {
+        return scenario.processors()
+                .map(each -> ValidatorKeys.MAX_BLOCK_TRANSACTIONS
+                        * (each.signatureMicros() + VirtualCores.WORK_OF_A_WRITE * each.nanosPerWorkUnit() / 1_000)
+                        * Math.max(2, each.cores())
+                        / each.cores())
+                .orElse(0L);
+    }
+
+    void run() {
+        // The network is timely if Delta leaves room for three messages (consensus.md, Words).
+        if (world.honest().isEmpty()
+                || 3 * SimulatedNetwork.slowestMicros(scenario.conditions().delays()) > deltaMicros()
+                || world.hasSeenEnough()) {
+            return;
+        }
+        boolean sabotaged =
+                scenario.faulty().stream().anyMatch(one -> one.behaviors().contains(BehaviorKind.SABOTAGE));
+        int minWrites = Run.isLargeCluster(scenario) ? 1 : MIN_WRITES;
+        epoch = currentEpoch().epoch();
+        for (int writes = 0;
+                (writes < minWrites || (sabotaged && epochsBegun <= SABOTAGED_EPOCHS)) && !world.hasSeenEnough();
+                writes++) {
+            liveness.awaitAllNodes();
+            runUntil(world.queue().now() + random.below(deltaMicros()), () -> false);
+            write(random.pick(world.honest()));
+            if (lateWrites.size() == MAX_LATE_WRITES) {
+                break;
+            }
+        }
+        if (!lateWrites.isEmpty()) {
+            throw new Violation(Invariant.TIMELY_FINALITY, lateWrites.get(0));
+        }
+    }
+
+    private long deltaMicros() {
+        return 1_000 * scenario.chain().deltaMillis();
+    }
+
+    private MemoryBlockStore chain() {
+        return world.honest().get(0).store();
+    }
+
+    private BlockStore.EpochStart currentEpoch() {
+        return chain().head().orElseThrow().epoch();
+    }
+
+    private void write(SimulatedNode node) {
+        long begin = world.queue().now();
+        long crashes = world.statistics().crashes();
+        boolean allWereUp = liveness.allAreUp();
+        Round first = node.replica().map(Replica::round).orElse(Round.GENESIS);
+        TransactionId write = world.clients().submitProbe(node);
+        BooleanSupplier isFinal = () -> node.store().locate(write).isPresent();
+        long deltas = 0;
+        for (long allowed = allowedDeltas(first);
+                allowed > deltas && !isFinal.getAsBoolean();
+                allowed = allowedDeltas(first)) {
+            deltas = allowed;
+            runUntil(begin + deltas * deltaMicros(), isFinal);
+        }
+        if (!allWereUp || crashes != world.statistics().crashes() || !liveness.allAreUp()) {
+            // A node restarts when an epoch gives it a new key, and then neither this write nor this epoch says
+            // anything.
+            reputations.clear();
+        } else if (!isFinal.getAsBoolean() && !world.hasSeenEnough()) {
+            lateWrites.add("a write through node " + node.number() + " in round " + first + " is not final after "
+                    + deltas + " Deltas");
+        }
+        checkReputations();
+    }
+
+    /**
+     * Each view of a faulty leader adds to the bound, until a few honest leaders have had their turns. From the third such view
+     * on, each adds half as much again as the one before (consensus.md, Timers).
+     */
+    private long allowedDeltas(Round first) {
+        double deltas = BASE_DELTAS;
+        boolean severalFaulty = scenario.nodes() - world.honest().size() > 1;
+        int faultyViews = 0;
+        int honestViews = 0;
+        for (int leader : world.checker().leadersFrom(first)) {
+            if (!scenario.isHonest(leader) || world.machine(leader).isLost()) {
+                // Such a leader can propose a full block, which the next leader gets only when the others have it.
+                deltas += 2.0 * computingMicros(scenario) / deltaMicros();
+                deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : 0;
+                deltas += DELTAS_PER_FAULTY_VIEW * Math.pow(1.5, Math.max(0, faultyViews++ - 1));
+            } else if (++honestViews == 3) {
+                break;
+            }
+        }
+        return (long) deltas;
+    }
+
+    private void runUntil(long micros, BooleanSupplier done) {
+        world.queue().at(micros, () -> {});
+        while (world.queue().now() < micros && !done.getAsBoolean() && !world.hasSeenEnough()) {
+            world.queue().step();
+        }
+    }
+
+    private void checkReputations() {
+        if (!currentEpoch().epoch().isAfter(epoch)) {
+            return;
+        }
+        ChainQueries queries = new ChainQueries(chain().state());
+        for (SimulatedNode node : world.honest()) {
+            Optional<ValidatorAccount> account = queries.validatorOf(node.key());
+            if (account.isPresent()) {
+                int now = account.get().score().reputation();
+                int before = reputations.getOrDefault(node.number(), now);
+                if (now < before) {
+                    throw new Violation(
+                            Invariant.REPUTATION,
+                            "the reputation of node " + node.number() + " falls from " + before / 100 + "% to "
+                                    + now / 100 + "% after epoch " + epoch);
+                }
+                reputations.put(node.number(), now);
+            }
+        }
+        epoch = currentEpoch().epoch();
+        epochsBegun++;
+    }
+}

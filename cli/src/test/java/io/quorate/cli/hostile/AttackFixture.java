@@ -17,6 +17,7 @@ abstract class AttackFixture {
     InProcessCluster cluster;
     Attacker attacker;
     Judge judge;
+    Sabotage sabotage;
 
     /** Describes the honest validators, with a limit for blocks and each member's daily storage budget, in bytes. */
     InProcessCluster.Builder honestValidators(int blockBytes, long budget) {
@@ -48,6 +49,9 @@ abstract class AttackFixture {
 
     @AfterEach
     void stop() {
+        if (sabotage != null) {
+            sabotage.close();
+        }
         if (attacker != null) {
             attacker.close();
         }

@@ -2,10 +2,13 @@ package io.quorate.cli.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.hostile.Attack.Delivery;
 import io.quorate.cli.hostile.Attack.Manner;
 import io.quorate.cli.hostile.Attacker.Role;
+import io.quorate.cli.hostile.Sabotage.Tactic;
 import io.quorate.client.QuorateClient;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
@@ -13,13 +16,18 @@ import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestMember;
 import io.quorate.node.config.Chains;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * One member, with all the keys that it can give itself, attacks four honest validators over their peer ports. It can
+ * One member, with all the keys that it can give itself, attacks the honest validators over their peer ports. It can
  * neither halt the chain nor fill the disks (threat-model.md).
  *
  * <p>The three tests of all kinds are broad, and run each attack only until one honest write through each node is final.
@@ -46,6 +54,15 @@ class HostileMemberTest extends AttackFixture {
 
     /** Owner requests have a balance of their own, which has this size for a small budget (ledger.md, Storage budget). */
     private static final long GOVERNANCE_BALANCE = 256 * 1024;
+
+    /** A view has at most twelve votes, and each of three peers may send its three certificates of three signatures. */
+    private static final int MAX_SIGNATURES_PER_VIEW = 12 + 27;
+
+    /** The empty blocks that one validator's passes can draw from each leader (consensus.md, Idle). */
+    private static final int CREDIT = 8;
+
+    /** What one greedy peer gets beyond the rate: half of the burst, and the block that overdraws it (network.md, Serving). */
+    private static final long SERVING_BURST_BYTES = (4 << 20) + Transaction.MAX_BYTES;
 
     private Attacks attacks;
     private final List<Flood> floods = new ArrayList<>();
@@ -231,6 +248,134 @@ class HostileMemberTest extends AttackFixture {
                 CommandResult.of((command + " --rpc " + cluster.node("alice").rpcUrl()).split(" "));
         assertThat(result.status()).as(result.toString()).isZero();
         return result.out();
+    }
+
+    /** The attacker does not vote, so each write needs the votes of all nodes that get the unwanted blocks. */
+    @Test
+    @Tag("full")
+    void blocksThatNobodyWantedCostNoSignatureCheckBeforeHonestWritesAreFinal() throws Exception {
+        startSabotage(threeOfFourValidators().genesis(json -> json.put("blockInterval", "1s")));
+        ClusterNode victim = cluster.node("alice");
+        sabotage.use(Tactic.SERVE_UNWANTED_BLOCKS, Tactic.WITHHOLD_FROM_NEXT_LEADER, Tactic.ABSTAIN);
+
+        judge.await(
+                "the attack is under way",
+                () -> sabotage.unwantedBlocksSentTo(victim) >= 10 && sabotage.withheldProposals() >= 2);
+        assertChainIsUnharmed(5);
+
+        // Without the rule, the first unwanted block alone would cost ten times what is allowed here for the writes and
+        // the start.
+        assertThat(victim.metric("signature_verifications_total").orElseThrow())
+                .as("the signatures that the victim has verified")
+                .isLessThan(Sabotage.UNWANTED_TRANSACTIONS / 10.0
+                        + MAX_SIGNATURES_PER_VIEW
+                                * victim.metric("consensus_rounds_started_total")
+                                        .orElseThrow());
+    }
+
+    /** An epoch is long enough for a validator to lose reputation even if each of its turns ends by a timeout. */
+    @Test
+    @Tag("full")
+    void withheldAndUnwantedBlocksLowerNoHonestValidatorsReputation() throws Exception {
+        startSabotage(threeOfFourValidators()
+                .genesis(json -> json.put("blockInterval", "50ms").put("epochDuration", "20s")));
+        sabotage.use(Tactic.SERVE_UNWANTED_BLOCKS, Tactic.WITHHOLD_FROM_NEXT_LEADER);
+        judge.await("a block is withheld", () -> sabotage.withheldProposals() > 0);
+        QuorateClient client = QuorateClient.at(cluster.node("alice").rpcUrl());
+
+        cluster.awaitBlocks(1);
+        cluster.awaitNextEpoch();
+        assertThat(client.call("consensus.validators", Json.object(), Validators.class)
+                        .validators())
+                .filteredOn(line -> !line.publicKey().equals(MALLORY.consensus().publicKey()))
+                .hasSize(3)
+                .allSatisfy(line -> assertThat(line.stake().reputation()).contains(Staking.WHOLE));
+        assertChainIsUnharmed(1);
+    }
+
+    /** The block interval is so long that a view which waits for it cannot be mistaken for one on a busy machine. */
+    @Test
+    @Tag("full")
+    void emptyPassesCauseFewEmptyBlocksAndTimersStillStartEarly() throws Exception {
+        startSabotage(threeOfFourValidators()
+                .genesis(json -> json.put("delta", "250ms").put("blockInterval", "1m")));
+        ClusterNode alice = cluster.node("alice");
+        Height first = alice.head().height();
+
+        sabotage.use(Tactic.SEND_EMPTY_PASSES);
+        judge.await("the leaders ignore the passes", () -> {
+            // The first write may have caused a further block of each leader, and has given back one credit.
+            long blocks = alice.head().height().number() - first.number();
+            assertThat(blocks).as("the empty blocks of three leaders").isLessThanOrEqualTo(3 * (CREDIT + 2));
+            return blocks > 0 && sabotage.statusesSinceLastVote() >= 9;
+        });
+
+        sabotage.use(Tactic.HOLD_OWN_VIEWS);
+        // Each round of writes takes a view, so the attacker leads at least one of them.
+        assertChainIsUnharmed(8);
+        List<BlockHeader> headers = headersFrom(alice, first);
+        for (int i = 1; i < headers.size(); i++) {
+            assertThat(headers.get(i).time())
+                    .as("no view has waited for the block interval")
+                    .isLessThan(headers.get(i - 1).time().plus(cluster.genesis().blockInterval()));
+        }
+    }
+
+    private static List<BlockHeader> headersFrom(ClusterNode node, Height first) {
+        return LongStream.rangeClosed(first.number(), node.head().height().number())
+                .mapToObj(height ->
+                        node.node().blocks().header(new Height(height)).orElseThrow())
+                .toList();
+    }
+
+    /** A slow machine only raises the bound. */
+    @Test
+    @Tag("full")
+    void requestsForRangesDrawNoMoreThanAQuarterOfTheUplink() throws Exception {
+        long quarterBytesPerSecond = 16_000_000 / Byte.SIZE / 4;
+        startSabotage(threeOfFourValidators().setting("uplink", "16"));
+        ClusterNode victim = cluster.node("alice");
+        Height large =
+                cluster.succeed(victim.write("large", "x".repeat(32_000))).height();
+        cluster.awaitBlocks(1);
+
+        long begin = System.nanoTime();
+        sabotage.use(Tactic.REQUEST_RANGES);
+        judge.await("twice the burst is served", () -> {
+            sabotage.requestRange(victim.node().peerId(), large);
+            return sabotage.bytesServedBy(victim) > 2 * SERVING_BURST_BYTES;
+        });
+        assertChainIsUnharmed(3);
+
+        assertThat(sabotage.bytesServedBy(victim))
+                .as("the bytes that the victim has served")
+                .isLessThanOrEqualTo(SERVING_BURST_BYTES
+                        + quarterBytesPerSecond
+                                * Duration.ofNanos(System.nanoTime() - begin).toMillis()
+                                / 1_000);
+    }
+
+    /** Describes three honest validators, and a hostile one with the same power. */
+    private InProcessCluster.Builder threeOfFourValidators() {
+        return InProcessCluster.in(directory)
+                .validators("alice", "bob", "carol")
+                .absentValidator(MALLORY, 100)
+                .genesis(json -> json.put("epochDuration", "1h"));
+    }
+
+    /** Starts all four, and causes the first block by a write, so that the test does not wait for the block interval. */
+    private void startSabotage(InProcessCluster.Builder builder) throws Exception {
+        cluster = builder.prepare();
+        List.of("alice", "bob", "carol").forEach(cluster::start);
+        ClusterNode alice = cluster.node("alice");
+        attacker = new Attacker(cluster.genesis(), MALLORY, Role.VALIDATOR, QuorateClient.at(alice.rpcUrl()));
+        judge = new Judge(cluster, MALLORY.name());
+        sabotage = Sabotage.start(cluster, attacker);
+        judge.await(
+                "all four are connected",
+                () -> cluster.nodes().stream()
+                        .allMatch(node -> node.node().peers().size() == 3));
+        cluster.write("alice", "first");
     }
 
     /**

@@ -445,6 +445,7 @@ final class SimulatedNode {
         if (isHonest()) {
             world.checker().restarted(validator, store.height());
             checkVotesSentAgain(started);
+            restartIfReplaced();
         }
         replica = Optional.of(started);
         threads = Optional.of(new VirtualThreads(world, this, started, replicaPorts, verifier));
@@ -828,9 +829,14 @@ final class SimulatedNode {
         if (isHonest() && begun) {
             // After a move to another disk, the journal may have votes of epochs that the node has yet to reach.
             checkVotesSentAgain(running);
-            if (isReplaced()) {
-                after(0, () -> kill(false, RESTART_DOWNTIME, "is stopped for its new key"));
-            }
+            restartIfReplaced();
+        }
+    }
+
+    /** The operator restarts the node with its new key. The epoch of that key may begin in a step, or during a start. */
+    private void restartIfReplaced() {
+        if (isReplaced()) {
+            after(0, () -> kill(false, RESTART_DOWNTIME, "is stopped for its new key"));
         }
     }
 

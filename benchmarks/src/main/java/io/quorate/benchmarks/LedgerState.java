@@ -12,7 +12,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -71,7 +71,7 @@ final class LedgerState {
      * @param outsiders number of further members, with the same stake and no validator
      */
     LedgerState(int validators, int outsiders) {
-        this(validators, outsiders, Ledger.SPECS);
+        this(validators, outsiders, BuiltInModules.SPECS);
     }
 
     LedgerState(int validators, int outsiders, List<ModuleSpec> modules) {
@@ -90,7 +90,7 @@ final class LedgerState {
                                 .toList())
                 .withModules(modules);
         this.set = genesis.validators();
-        this.ledger = Ledger.chain(genesis, ED25519, ED25519);
+        this.ledger = BuiltInModules.chain(genesis, ED25519, ED25519);
         apply(ledger.genesis(genesis).changes());
         plant(state -> {
             admit(state, CLIENT, key(CLIENT));

@@ -260,8 +260,8 @@ public enum Workload {
         @Override
         void prepare(LedgerState state) {
             List<Transaction> all = transactions(state, BLOCK, number -> ValidatorOperations.accuse(state, number));
-            for (int from = 0; from < BLOCK; from += Application.MAX_ACCUSATIONS) {
-                state.run(all.subList(from, Math.min(BLOCK, from + Application.MAX_ACCUSATIONS)));
+            for (int from = 0; from < BLOCK; from += Application.MAX_EVIDENCE_PER_BLOCK) {
+                state.run(all.subList(from, Math.min(BLOCK, from + Application.MAX_EVIDENCE_PER_BLOCK)));
             }
             state.endEpoch();
         }
@@ -310,8 +310,8 @@ public enum Workload {
     },
     /**
      * Submits evidence of invalid proposals, each by another validator of a set of {@value #VALIDATORS}. The ledger
-     * checks one signature for each. A block has only {@link Application#MAX_ACCUSATIONS} of them: the report's table
-     * divides by that number, but JMH's own output divides by {@value #BLOCK}.
+     * checks one signature for each. A block has only {@link Application#MAX_EVIDENCE_PER_BLOCK} of them: the report's
+     * table divides by that number, but JMH's own output divides by {@value #BLOCK}.
      */
     SUBMIT_EVIDENCE {
         @Override
@@ -321,7 +321,7 @@ public enum Workload {
 
         @Override
         int operations() {
-            return Application.MAX_ACCUSATIONS;
+            return Application.MAX_EVIDENCE_PER_BLOCK;
         }
 
         @Override

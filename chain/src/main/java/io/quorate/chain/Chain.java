@@ -218,7 +218,6 @@ public final class Chain implements Application {
         return execute(OptionalLong.of(workPerSource), parent, context, transactions);
     }
 
-    /** @param proposing whether the block may omit transactions */
     /** @param workPerSource present if the block is being proposed */
     private Outcome execute(
             OptionalLong workPerSource, MerkleState parent, BlockContext context, List<Transaction> transactions) {
@@ -254,7 +253,7 @@ public final class Chain implements Application {
     /** Checks the transactions of a block against every rule that needs neither their execution nor the index. */
     private Optional<Rejection> checkTransactions(Senders senders, BlockTime time, List<Transaction> transactions) {
         Set<TransactionId> ids = new LinkedHashSet<>();
-        int accusations = 0;
+        int evidenceCount = 0;
         for (Transaction transaction : transactions) {
             Optional<Rejection> rejection =
                     checkExpiryAndSize(time, transaction).or(() -> checkSenderAndBalance(senders, time, transaction));
@@ -265,11 +264,11 @@ public final class Chain implements Application {
                 return Rejection.because(
                         RejectionCode.ALREADY_EXECUTED, transaction + " is in the block more than once");
             }
-            accusations += isAccusation(transaction) ? 1 : 0;
-            if (accusations > MAX_ACCUSATIONS) {
+            evidenceCount += isEvidence(transaction) ? 1 : 0;
+            if (evidenceCount > MAX_EVIDENCE_PER_BLOCK) {
                 return Rejection.because(
-                        BlockDefect.TOO_MANY_ACCUSATIONS,
-                        "more than " + MAX_ACCUSATIONS + " transactions of the block bring evidence");
+                        BlockDefect.TOO_MUCH_EVIDENCE,
+                        "more than " + MAX_EVIDENCE_PER_BLOCK + " transactions of the block bring evidence");
             }
         }
         return Optional.empty();
@@ -373,7 +372,7 @@ public final class Chain implements Application {
                     transaction + " expires more than an hour after the time of the block"));
         }
         if (transaction.size() > Transaction.MAX_BYTES
-                && (transaction.size() > rules.verifier().maxAccusationBytes()
+                && (transaction.size() > rules.verifier().maxEvidenceBytes()
                         // Only evidence passes, whatever the modules.
                         || check(modules.newest(), transaction, operation -> {}).isPresent())) {
             return Optional.of(tooLong(transaction));
@@ -432,7 +431,8 @@ public final class Chain implements Application {
             GovernanceProto.OwnerRequest request =
                     OwnerRequests.decode(signed.get().getRequest());
             // The owner pays for an authentic request whether it succeeds or fails, so checking the owner's balance is
-            // enough. This avoids a trial execution, which for an approval can take all the work of a transaction.
+            // enough. This avoids a trial execution, which for the approval of a proposal can take all the work of a
+            // transaction.
             if (!StorageCosts.onlyRevokes(request)
                     && checkOwnerRequest(state, time, signed.get()).isEmpty()) {
                 return checkBalance(senders, time, Payer.governance(request.getMember()));
@@ -511,7 +511,7 @@ public final class Chain implements Application {
 
     /** Checks the operations without state, and passes on those that are valid. */
     private Optional<Rejection> check(Router router, Transaction transaction, Consumer<ChainProto.Operation> valid) {
-        if (transaction.size() > Transaction.MAX_BYTES && !isAccusation(transaction)) {
+        if (transaction.size() > Transaction.MAX_BYTES && !isEvidence(transaction)) {
             return Optional.of(tooLong(transaction));
         }
         try {
@@ -555,7 +555,7 @@ public final class Chain implements Application {
             return invalid;
         }
         try {
-            if (isAccusation(transaction)) {
+            if (isEvidence(transaction)) {
                 // consensus.md, Evidence: a node neither stores nor relays evidence that can punish nobody
                 EvidenceRules.admit(
                         last,
@@ -579,12 +579,12 @@ public final class Chain implements Application {
 
     /** Encodes the operation that submits evidence. It must be alone in its transaction; any key that may send transactions may send it. */
     @Override
-    public byte[] accusation(Evidence evidence) {
+    public byte[] evidenceOperation(Evidence evidence) {
         return new SubmitEvidence(evidence).encode();
     }
 
     @Override
-    public boolean isAccusation(Transaction transaction) {
+    public boolean isEvidence(Transaction transaction) {
         return SubmitEvidence.isAloneIn(transaction);
     }
 

@@ -133,9 +133,9 @@ class ChangeTest {
         chain.succeed("a", new Leave());
         assertThat(chain.fail("a", new Leave())).isEqualTo("CHANGE_PENDING");
         assertThat(chain.fail("a", MemberChain.join("a"))).isEqualTo("CHANGE_PENDING");
-        chain.accuse(chain.invalidProposal("b", ONE, 3));
+        chain.submitEvidence(chain.invalidProposal("b", ONE, 3));
         assertThat(chain.fail("b", new Leave())).isEqualTo("JAILED");
-        chain.accuse(chain.equivocation("b", ONE, 3));
+        chain.submitEvidence(chain.equivocation("b", ONE, 3));
         assertThat(chain.fail("b", new Leave())).isEqualTo("TOMBSTONED");
     }
 
@@ -258,7 +258,7 @@ class ChangeTest {
     @Test
     void aValidatorWithoutStakeLeftCannotReturn() {
         MemberChain chain = MemberChain.of(10, 10, 10, 1);
-        chain.accuse(chain.invalidProposal("d", ONE, 3));
+        chain.submitEvidence(chain.invalidProposal("d", ONE, 3));
         chain.endEpoch();
 
         assertThat(chain.fail("d", new Unjail())).isEqualTo("NO_STAKE");

@@ -150,7 +150,7 @@ class LongKeysTest {
                 .map(subject -> new Certificate(subject, signers, signatures))
                 .toList();
         byte[] operation = new Chain(GENESIS, List.of(), votes, SignatureSchemes.ed25519(), ModuleErrors.IGNORE)
-                .accusation(new Evidence.ConflictingCertificates(both.get(0), both.get(1)));
+                .evidenceOperation(new Evidence.ConflictingCertificates(both.get(0), both.get(1)));
 
         assertThat(signed(DevelopmentKeys.BOB.operator(votes).signer(), operation)
                         .size())

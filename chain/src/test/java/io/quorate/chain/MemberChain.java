@@ -412,7 +412,7 @@ public class MemberChain {
     }
 
     /** The submission of evidence that a member proposed a block of too many transactions in an epoch. */
-    Operation accusation(String member, Epoch in) {
+    Operation evidenceOperation(String member, Epoch in) {
         return new SubmitEvidence(invalidProposal(member, in, 7));
     }
 
@@ -538,7 +538,7 @@ public class MemberChain {
     }
 
     /** Submits evidence that must be accepted. */
-    public Slashed accuse(Evidence evidence) {
+    public Slashed submitEvidence(Evidence evidence) {
         String member = genesis.members().get(0).name();
         return Slashed.decode(succeed(member, new SubmitEvidence(evidence)));
     }

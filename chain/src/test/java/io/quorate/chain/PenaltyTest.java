@@ -38,7 +38,7 @@ class PenaltyTest {
     void equivocationCostsFivePercentAndTombstonesTheValidator() {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
-        chain.accuse(chain.equivocation("d", ONE, 7));
+        chain.submitEvidence(chain.equivocation("d", ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(950);
         assertThat(chain.status("d")).isEqualTo(ValidatorStatus.TOMBSTONED);
@@ -53,7 +53,7 @@ class PenaltyTest {
     void equivocationIsPunishedOncePerValidatorAndEpoch() {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
-        chain.accuse(chain.equivocation("d", ONE, 7));
+        chain.submitEvidence(chain.equivocation("d", ONE, 7));
 
         assertThat(chain.fail("a", new SubmitEvidence(chain.equivocation("d", ONE, 8))))
                 .isEqualTo("ALREADY_PUNISHED");
@@ -65,8 +65,8 @@ class PenaltyTest {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         chain.endEpoch();
 
-        chain.accuse(chain.equivocation("d", new Epoch(2), 7));
-        chain.accuse(chain.equivocation("d", ONE, 7));
+        chain.submitEvidence(chain.equivocation("d", new Epoch(2), 7));
+        chain.submitEvidence(chain.equivocation("d", ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(900);
     }
@@ -75,7 +75,7 @@ class PenaltyTest {
     void anInvalidProposalCostsOnePercentAndJailsUntilUnjail() {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
-        chain.accuse(chain.invalidProposal("d", ONE, 7));
+        chain.submitEvidence(chain.invalidProposal("d", ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(990);
         assertThat(chain.status("d")).isEqualTo(ValidatorStatus.JAILED);
@@ -94,7 +94,7 @@ class PenaltyTest {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
         // A remote signer signs a vote for any later view, whoever leads it.
-        chain.accuse(chain.invalidProposal("d", ONE, 1_000_000_000));
+        chain.submitEvidence(chain.invalidProposal("d", ONE, 1_000_000_000));
 
         for (int view = 1_000_000_000; view < 1_000_000_100; view++) {
             assertThat(chain.fail("a", new SubmitEvidence(chain.invalidProposal("d", ONE, view))))
@@ -108,10 +108,10 @@ class PenaltyTest {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         chain.endEpoch();
 
-        chain.accuse(chain.invalidProposal("d", ONE, 7));
-        chain.accuse(chain.invalidProposal("c", ONE, 7));
-        chain.accuse(chain.invalidProposal("d", new Epoch(2), 7));
-        chain.accuse(chain.equivocation("d", ONE, 7));
+        chain.submitEvidence(chain.invalidProposal("d", ONE, 7));
+        chain.submitEvidence(chain.invalidProposal("c", ONE, 7));
+        chain.submitEvidence(chain.invalidProposal("d", new Epoch(2), 7));
+        chain.submitEvidence(chain.equivocation("d", ONE, 7));
 
         assertThat(chain.stake("c")).isEqualTo(990);
         assertThat(chain.stake("d")).isEqualTo(930);
@@ -125,7 +125,7 @@ class PenaltyTest {
         assertThat(chain.ledger().checkAdmission(chain.state(), chain.time(), transaction))
                 .isEmpty();
 
-        chain.accuse(chain.invalidProposal("d", ONE, 7));
+        chain.submitEvidence(chain.invalidProposal("d", ONE, 7));
 
         assertThat(chain.ledger().checkEvidence(chain.state(), chain.time(), further))
                 .map(refusal -> refusal.code())
@@ -138,7 +138,7 @@ class PenaltyTest {
     @Test
     void theRecordOfAnInvalidProposalEndsWithTheEvidenceWindow() {
         MemberChain chain = MemberChain.of(10, 10, 10, 10);
-        chain.accuse(chain.invalidProposal("d", ONE, 7));
+        chain.submitEvidence(chain.invalidProposal("d", ONE, 7));
         for (int i = 0; i < 4; i++) {
             chain.endEpoch();
         }
@@ -154,9 +154,9 @@ class PenaltyTest {
     void collusionTakesTheWholeStakeOfAllSignersOfBothCertificates() {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
         Evidence ofRed = chain.collusion(ONE, 9, "a", "b", "c", "d");
-        chain.accuse(chain.equivocation("a", ONE, 7));
+        chain.submitEvidence(chain.equivocation("a", ONE, 7));
 
-        Slashed result = chain.accuse(ofRed);
+        Slashed result = chain.submitEvidence(ofRed);
 
         assertThat(result.slashes())
                 .as("the result lists all penalties")
@@ -185,9 +185,9 @@ class PenaltyTest {
     @Test
     void aSecondProofOfCollusionPunishesOnlyNewColluders() {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
-        chain.accuse(chain.collusion(ONE, 9, "a", "b", "c", "d"));
+        chain.submitEvidence(chain.collusion(ONE, 9, "a", "b", "c", "d"));
 
-        chain.accuse(chain.collusion(ONE, 9, "b", "c", "d", "e"));
+        chain.submitEvidence(chain.collusion(ONE, 9, "b", "c", "d", "e"));
 
         assertThat(chain.staking().slashes(0, 10))
                 .extracting(Slash::account)
@@ -205,9 +205,9 @@ class PenaltyTest {
     void independentEquivocationsInOneEpochAreNotCollusion() {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000);
 
-        chain.accuse(chain.equivocation("a", ONE, 7));
-        chain.accuse(chain.equivocation("b", ONE, 9));
-        chain.accuse(chain.equivocation("c", ONE, 9));
+        chain.submitEvidence(chain.equivocation("a", ONE, 7));
+        chain.submitEvidence(chain.equivocation("b", ONE, 9));
+        chain.submitEvidence(chain.equivocation("c", ONE, 9));
 
         assertThat(chain.staking().slashes(0, 10)).extracting(Slash::reason).containsOnly(Reason.EQUIVOCATION);
         assertThat(chain.stake("a")).isEqualTo(950);
@@ -273,8 +273,8 @@ class PenaltyTest {
     void genesisSetsThePenaltyRates() {
         MemberChain chain = MemberChain.of(new Staking(2_500, 333, true, true), 1_000, 1_000, 1_000, 1_000, 1_000);
 
-        chain.accuse(chain.equivocation("d", ONE, 7));
-        chain.accuse(chain.invalidProposal("e", ONE, 7));
+        chain.submitEvidence(chain.equivocation("d", ONE, 7));
+        chain.submitEvidence(chain.invalidProposal("e", ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(750);
         assertThat(chain.stake("e")).as("rounded up: no fault is free").isEqualTo(966);
@@ -322,13 +322,13 @@ class PenaltyTest {
         assertThat(chain.ledger().checkEvidence(chain.state(), chain.time(), fourth))
                 .as("a day but one epoch")
                 .isEmpty();
-        chain.accuse(fourth);
+        chain.submitEvidence(fourth);
     }
 
     @Test
     void entriesOlderThanTheEvidenceWindowAreRemoved() {
         MemberChain chain = MemberChain.of(10, 10, 10, 10);
-        chain.accuse(chain.equivocation("d", ONE, 7));
+        chain.submitEvidence(chain.equivocation("d", ONE, 7));
         for (int i = 0; i < 20; i++) {
             chain.endEpoch();
         }
@@ -342,7 +342,7 @@ class PenaltyTest {
         assertThat(chain.entryCount()).isLessThan(full - 18);
         assertThat(chain.fail("a", new SubmitEvidence(chain.equivocation("c", new Epoch(2), 7))))
                 .isEqualTo("EVIDENCE_TOO_OLD");
-        chain.accuse(chain.equivocation("c", new Epoch(20), 7));
+        chain.submitEvidence(chain.equivocation("c", new Epoch(20), 7));
     }
 
     @Test
@@ -352,7 +352,7 @@ class PenaltyTest {
         chain.endEpoch();
         chain.endEpoch();
 
-        chain.accuse(chain.equivocation("d", ONE, 7));
+        chain.submitEvidence(chain.equivocation("d", ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(950);
         assertThat(chain.fail("d", MemberChain.join("d"))).isEqualTo("TOMBSTONED");
@@ -365,7 +365,7 @@ class PenaltyTest {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         Evidence evidence = chain.equivocation("d", ONE, 7);
 
-        Slashed result = chain.accuse(evidence);
+        Slashed result = chain.submitEvidence(evidence);
 
         Slash slash = chain.staking().slashes(0, 1).get(0);
         assertThat(result).isEqualTo(new Slashed(List.of(slash)));
@@ -393,9 +393,9 @@ class PenaltyTest {
     @Test
     void allJailingsTakeEffectAtOnceWhateverTheirPower() {
         MemberChain chain = MemberChain.of(10, 10, 10, 10);
-        chain.accuse(chain.equivocation("b", ONE, 7));
-        chain.accuse(chain.invalidProposal("c", ONE, 8));
-        chain.accuse(chain.equivocation("d", ONE, 9));
+        chain.submitEvidence(chain.equivocation("b", ONE, 7));
+        chain.submitEvidence(chain.invalidProposal("c", ONE, 8));
+        chain.submitEvidence(chain.equivocation("d", ONE, 9));
 
         chain.endEpoch();
 
@@ -405,8 +405,8 @@ class PenaltyTest {
     @Test
     void oneValidatorStaysIfAllAreJailed() {
         MemberChain chain = MemberChain.of(1_000, 1_000);
-        chain.accuse(chain.equivocation("a", ONE, 7));
-        chain.accuse(chain.invalidProposal("b", ONE, 7));
+        chain.submitEvidence(chain.equivocation("a", ONE, 7));
+        chain.submitEvidence(chain.invalidProposal("b", ONE, 7));
 
         chain.endEpoch();
 
@@ -421,7 +421,7 @@ class PenaltyTest {
     @Test
     void aSetWithoutStakeKeepsOneValidatorWithPowerOne() {
         MemberChain chain = MemberChain.of(10);
-        chain.accuse(chain.collusion(ONE, 7, "a"));
+        chain.submitEvidence(chain.collusion(ONE, 7, "a"));
 
         chain.endEpoch();
 
@@ -437,7 +437,7 @@ class PenaltyTest {
         chain.approve(chain.propose(MemberChain.setStake("d", 10)), "a", "b");
         chain.succeed("d", MemberChain.join("d"));
 
-        chain.accuse(chain.invalidProposal("d", ONE, 3));
+        chain.submitEvidence(chain.invalidProposal("d", ONE, 3));
         chain.endEpoch();
 
         assertThat(chain.members()).isEqualTo("a:10 b:10 c:10");
@@ -459,7 +459,8 @@ class PenaltyTest {
 
         assertThat(SubmitEvidence.decode(Operation.envelope(bytes).getCall()).encode())
                 .isEqualTo(bytes);
-        assertThat(chain.ledger().accusation(chain.equivocation("b", ONE, 7))).isEqualTo(bytes);
+        assertThat(chain.ledger().evidenceOperation(chain.equivocation("b", ONE, 7)))
+                .isEqualTo(bytes);
     }
 
     @Test
@@ -468,7 +469,7 @@ class PenaltyTest {
         chain.succeed("d", MemberChain.rotation("d", MemberChain.votes("d"), MemberChain.votes("d again")));
         chain.endEpoch();
 
-        chain.accuse(chain.equivocation(MemberChain.votes("d"), ONE, 7));
+        chain.submitEvidence(chain.equivocation(MemberChain.votes("d"), ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(950);
         Join elsewhere = MemberChain.join("b", MemberChain.votes("d"));

@@ -178,12 +178,12 @@ class ProposalsTest {
 
     @Test
     void aJailedApproverDoesNotCountUnlessItIsTheLastValidator() {
-        chain.send("a node", chain.accusation("d", chain.epoch));
+        chain.send("a node", chain.evidenceOperation("d", chain.epoch));
         assertThat(chain.approve(chain.propose(expel("c")), "d").getApprovedPower())
                 .isZero();
 
         MemberChain alone = MemberChain.of(10);
-        alone.send("a node", alone.accusation("a", alone.epoch));
+        alone.send("a node", alone.evidenceOperation("a", alone.epoch));
         alone.endEpoch();
         assertThat(alone.approve(alone.propose(admit(MemberChain.file("b"), 5)), "a")
                         .getStatus())
@@ -200,7 +200,8 @@ class ProposalsTest {
         chain.endEpoch();
         assertThat(chain.validators()).containsExactly("a:10", "b:10", "c:10");
         assertThat(chain.note("d/x")).isNotEmpty();
-        assertThat(chain.send("a node", chain.accusation("d", new Epoch(1)))).isEqualTo(OK);
+        assertThat(chain.send("a node", chain.evidenceOperation("d", new Epoch(1))))
+                .isEqualTo(OK);
         assertThat(MemberStake.account(
                         chain.state(), new Members(chain.state()).find("d").orElseThrow()))
                 .as("a later penalty does not turn an expelled validator into a tombstoned one")
@@ -304,7 +305,8 @@ class ProposalsTest {
 
         assertThat(chain.send("a node", new SubmitEvidence(chain.invalidProposal("b", new Epoch(1), 7, 11))))
                 .isEqualTo("INVALID_EVIDENCE");
-        assertThat(chain.send("a node", chain.accusation("c", new Epoch(1)))).isEqualTo(OK);
+        assertThat(chain.send("a node", chain.evidenceOperation("c", new Epoch(1))))
+                .isEqualTo(OK);
         assertThat(chain.send("a node", new SubmitEvidence(chain.invalidProposal("d", new Epoch(2), 7, 11))))
                 .isEqualTo(OK);
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** A chain with random validator operations and accusations, most of which are refused. */
+/** A chain with random validator operations and evidence, most of which are refused. */
 public final class RandomStaking {
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "u", "v", "w", "x", "y", "z");
 

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random validator operations and accusations have the same results and lead to the same sets in the ledger and in the
+ * Random validator operations and evidence have the same results and lead to the same sets in the ledger and in the
  * reference model.
  */
 class StakingModelTest {

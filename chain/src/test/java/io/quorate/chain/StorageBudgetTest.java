@@ -176,7 +176,7 @@ class StorageBudgetTest {
     void evidenceThatSucceedsIsFreeAtAnyBalance() {
         useUp("d operator");
         long before = balance(GENERAL);
-        Operation evidence = chain.accusation("b", chain.epoch);
+        Operation evidence = chain.evidenceOperation("b", chain.epoch);
 
         assertThat(admission(chain.transaction("d node", evidence))).isEmpty();
         assertThat(chain.send("d node", evidence)).isEqualTo(OK);

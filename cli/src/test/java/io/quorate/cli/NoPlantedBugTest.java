@@ -3,7 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.storage.BasePath;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class NoPlantedBugTest {
     private static final List<Class<?>> OF_EACH_MODULE =
-            List.of(Hash.class, Replica.class, BasePath.class, Ledger.class, BehaviorKind.class, Main.class);
+            List.of(Hash.class, Replica.class, BasePath.class, BuiltInModules.class, BehaviorKind.class, Main.class);
 
     @Test
     void noShippedModuleContainsAPlantedBug() throws Exception {

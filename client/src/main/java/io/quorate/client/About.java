@@ -1,6 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.module.Table;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
@@ -44,10 +44,10 @@ public sealed interface About {
                 return entry.kind().equals(wanted.table()) && entry.name().equals(wanted.key());
             }
             return this instanceof Decision decision
-                    ? entry.kind().equals(LedgerEntries.DECISION)
+                    ? entry.kind().equals(ReceiptEntries.DECISION)
                             && entry.name().equals(decision.topic())
                     : this instanceof Key key
-                            && entry.kind().equals(LedgerEntries.KEY)
+                            && entry.kind().equals(ReceiptEntries.KEY)
                             && entry.name().equals(key.key());
         }
         if (!(this instanceof OfTransaction transaction)) {

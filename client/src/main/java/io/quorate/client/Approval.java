@@ -1,6 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.protocol.receipt.Outcome;
 import java.util.List;
 import java.util.Locale;

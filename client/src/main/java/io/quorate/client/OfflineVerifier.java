@@ -1,7 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.file.TextFile;
@@ -43,7 +43,7 @@ public final class OfflineVerifier {
                 SignatureSchemes.byId(genesis.scheme())
                         .orElseThrow(
                                 () -> new IllegalArgumentException("unknown signature scheme " + genesis.scheme())),
-                new LedgerEntries());
+                new ReceiptEntries());
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.quorate.client;
 
-import io.quorate.api.receipt.LedgerEntries;
-import io.quorate.modules.LedgerQueries;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.api.receipt.ReceiptEntries;
+import io.quorate.modules.BuiltInQueries;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Receipt;
@@ -21,15 +21,15 @@ public final class ProvenDecision {
      * @throws IllegalArgumentException if the decision is malformed, or has a format that this version does not know
      */
     public static Optional<DecisionView> of(Outcome.Proven proven) {
-        if (!(proven.claim() instanceof Receipt.Entry entry && entry.kind().equals(LedgerEntries.DECISION))) {
+        if (!(proven.claim() instanceof Receipt.Entry entry && entry.kind().equals(ReceiptEntries.DECISION))) {
             return Optional.empty();
         }
-        LedgerEntries names = new LedgerEntries();
+        ReceiptEntries names = new ReceiptEntries();
         Map<StateKey, Optional<byte[]>> state = new HashMap<>();
         Stream.concat(Stream.of(entry), entry.parts().stream())
                 .forEach(each -> state.put(names.key(each.kind(), each.name()).orElseThrow(), each.value()));
         // An entry that the receipt lacks is unknown, not absent.
-        LedgerQueries queries = new LedgerQueries(key -> Optional.ofNullable(state.get(key))
+        BuiltInQueries queries = new BuiltInQueries(key -> Optional.ofNullable(state.get(key))
                 .orElseThrow(() -> new IllegalArgumentException("the receipt lacks a part of the decision")));
         try {
             SignedEntries.check(entry);

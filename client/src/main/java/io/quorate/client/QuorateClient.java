@@ -8,9 +8,9 @@ import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.BuiltInAnswers.State;
+import io.quorate.api.rpc.BuiltInAnswers.Value;
 import io.quorate.api.rpc.ChainAnswers.Head;
-import io.quorate.api.rpc.LedgerAnswers.State;
-import io.quorate.api.rpc.LedgerAnswers.Value;
 import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.api.rpc.TransactionAnswers.Report;
 import io.quorate.api.text.QuotedName;
@@ -18,7 +18,7 @@ import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -248,7 +248,7 @@ public record QuorateClient(RpcConnection connection) {
             ModuleSchema<?, ?, ?, ?> reported = bind(
                     () -> SchemaCodec.decode(ByteString.copyFrom(module.schema().toBytes())));
             // A node must not be able to change what a call of a built-in module means.
-            schemas.add(Ledger.SCHEMAS.find(reported.name()).orElse(reported));
+            schemas.add(BuiltInModules.SCHEMAS.find(reported.name()).orElse(reported));
         }
         return ModuleSchemas.of(schemas);
     }

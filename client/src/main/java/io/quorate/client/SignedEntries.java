@@ -2,7 +2,7 @@ package io.quorate.client;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Table;
@@ -26,7 +26,7 @@ final class SignedEntries {
     /**
      * Does nothing if the decision is absent, unsigned or pruned.
      *
-     * @param claim a proven entry of the kind {@link LedgerEntries#DECISION}
+     * @param claim a proven entry of the kind {@link ReceiptEntries#DECISION}
      * @throws IllegalArgumentException if it is malformed
      */
     static void check(Receipt.Entry claim) {
@@ -69,16 +69,16 @@ final class SignedEntries {
 
     private static void checkPart(Receipt.Entry part, QuorumProto.Decision decision) {
         switch (part.kind()) {
-            case LedgerEntries.REQUEST -> {
+            case ReceiptEntries.REQUEST -> {
                 byte[] hash =
                         Request.of(decode(QuorumTables.REQUESTS, part)).hash().toBytes();
                 require(Arrays.equals(hash, decision.getRequestHash().toByteArray()), "it names another request");
             }
-            case LedgerEntries.ELECTORS ->
+            case ReceiptEntries.ELECTORS ->
                 decode(QuorumTables.ELECTORATES, part)
                         .getElectorsList()
                         .forEach(elector -> Names.requireFull("an elector", elector.getInstance()));
-            case LedgerEntries.BALLOT ->
+            case ReceiptEntries.BALLOT ->
                 require(decode(QuorumTables.BALLOTS, part).getWeight() == 1, "a ballot has another weight than 1");
             default -> {
                 byte[] sshKey = decode(InstanceKey.TABLE, part).getSshKey().toByteArray();

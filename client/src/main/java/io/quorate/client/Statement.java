@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
@@ -83,11 +83,11 @@ public final class Statement {
 
     private static void describe(String kind, byte[] value, BlockTime time, ObjectNode out) {
         try {
-            if (kind.equals(LedgerEntries.DECISION)) {
+            if (kind.equals(ReceiptEntries.DECISION)) {
                 Decision decision = Decision.fromBytes(value);
                 out.put("status", decision.status(time).name()).put("voteCount", decision.voteCount());
                 decision.result(time).ifPresent(result -> out.put("result", result));
-            } else if (kind.equals(LedgerEntries.KEY)) {
+            } else if (kind.equals(ReceiptEntries.KEY)) {
                 StoredValue stored = StoredValue.fromBytes(value);
                 out.put("valueHex", stored.value().toString())
                         .put("owner", stored.owner().toHex());
@@ -128,9 +128,9 @@ public final class Statement {
         String name = entry.kind() + " " + Quoted.of(entry.name());
         try {
             return switch (entry.kind()) {
-                case LedgerEntries.DECISION ->
+                case ReceiptEntries.DECISION ->
                     name + " " + decision(ProvenDecision.of(proven).orElseThrow());
-                case LedgerEntries.KEY -> name + " " + stored(StoredValue.fromBytes(value));
+                case ReceiptEntries.KEY -> name + " " + stored(StoredValue.fromBytes(value));
                 default ->
                     name + " has the entry " + HexFormat.of().formatHex(value) + " (no known schema describes it)";
             };

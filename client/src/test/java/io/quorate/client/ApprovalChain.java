@@ -3,7 +3,7 @@ package io.quorate.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
@@ -158,7 +158,7 @@ final class ApprovalChain {
     }
 
     Receipt receipt() {
-        return vectors.ledger.receipt(LedgerEntries.DECISION, topic);
+        return vectors.ledger.receipt(ReceiptEntries.DECISION, topic);
     }
 
     ForgedState forged() {

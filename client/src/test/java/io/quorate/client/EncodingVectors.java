@@ -22,7 +22,7 @@ import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.protocol.codec.SigningBytes;
@@ -246,7 +246,7 @@ final class EncodingVectors {
         SourceContext settings =
                 SourceContext.newBuilder().setFileName("default").build();
         SourceContext none = SourceContext.getDefaultInstance();
-        List<ModuleSpec> modules = new ArrayList<>(Ledger.SPECS);
+        List<ModuleSpec> modules = new ArrayList<>(BuiltInModules.SPECS);
         for (String name : List.of("given", "omitted")) {
             ByteString schema = SchemaCodec.encode(ModuleSchema.of(name, 1, settings, none, none, none));
             modules.add(new ModuleSpec(

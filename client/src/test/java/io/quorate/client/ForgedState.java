@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.proto.MembersProto;
@@ -51,7 +51,7 @@ import java.util.stream.Stream;
  * decision, and finalizes a block with that state. It has no key of an approver.
  */
 public final class ForgedState {
-    private final LedgerEntries names = new LedgerEntries();
+    private final ReceiptEntries names = new ReceiptEntries();
     private final Map<Reference, byte[]> entries = new LinkedHashMap<>();
     private final Reference decision;
     private final String number;
@@ -89,7 +89,7 @@ public final class ForgedState {
 
     /** Lets the decision name the request as it now is. */
     public ForgedState rehashRequest() {
-        Hash hash = Sha256.hash("quorate.request.v1".getBytes(US_ASCII), entries.get(part(LedgerEntries.REQUEST)));
+        Hash hash = Sha256.hash("quorate.request.v1".getBytes(US_ASCII), entries.get(part(ReceiptEntries.REQUEST)));
         return decision(edit -> edit.setRequestHash(ByteString.copyFrom(hash.toBytes())));
     }
 
@@ -106,12 +106,12 @@ public final class ForgedState {
     }
 
     ForgedState request(Consumer<QuorumProto.Request.Builder> edit) {
-        return edit(part(LedgerEntries.REQUEST), QuorumProto.Request.newBuilder(), edit)
+        return edit(part(ReceiptEntries.REQUEST), QuorumProto.Request.newBuilder(), edit)
                 .rehashRequest();
     }
 
     ForgedState electors(Consumer<QuorumProto.Electorate.Builder> edit) {
-        return edit(part(LedgerEntries.ELECTORS), QuorumProto.Electorate.newBuilder(), edit);
+        return edit(part(ReceiptEntries.ELECTORS), QuorumProto.Electorate.newBuilder(), edit);
     }
 
     public ForgedState ballot(String voter, Consumer<QuorumProto.Ballot.Builder> edit) {
@@ -167,7 +167,7 @@ public final class ForgedState {
         while (!due.isEmpty()) {
             Reference next = due.remove();
             byte[] value = entries.get(next);
-            if (value != null && (!next.kind().equals(LedgerEntries.BALLOT) || ballots.add(next))) {
+            if (value != null && (!next.kind().equals(ReceiptEntries.BALLOT) || ballots.add(next))) {
                 proven.add(new Receipt.Entry(next.kind(), next.name(), Optional.of(value), state.prove(key(next))));
                 due.addAll(names.references(next, value));
             }
@@ -221,7 +221,7 @@ public final class ForgedState {
     }
 
     Reference ballotName(String voter) {
-        return new Reference(LedgerEntries.BALLOT, number + "/" + voter);
+        return new Reference(ReceiptEntries.BALLOT, number + "/" + voter);
     }
 
     private static Reference keyName(QuorumProto.Ballot ballot) {

@@ -2,7 +2,7 @@ package io.quorate.client;
 
 import com.google.protobuf.ByteString;
 import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.governance.OwnerRequests;
@@ -26,7 +26,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -93,7 +93,7 @@ final class LedgerChain {
         votes = SignatureSchemes.deterministic(specification.scheme()).orElseThrow();
         genesisFile = GenesisFormat.write(specification);
         genesis = GenesisFormat.parse(genesisFile, "the test's genesis");
-        ledger = Ledger.chain(genesis, votes, SCHEME);
+        ledger = BuiltInModules.chain(genesis, votes, SCHEME);
         store.commit(GenesisBlock.of(genesis, ledger));
         set = genesis.validators();
     }
@@ -118,7 +118,7 @@ final class LedgerChain {
                                         keys.operator().publicKey(),
                                         stake))
                                 .toList())
-                .withModules(Ledger.SPECS);
+                .withModules(BuiltInModules.SPECS);
     }
 
     /** A signed transaction with these operations. */
@@ -303,7 +303,7 @@ final class LedgerChain {
     Receipt receipt(String kind, String name, Optional<Height> from) {
         try (StateSnapshot snapshot = store.snapshot()) {
 
-            return build(snapshot.height(), new LedgerEntries().claim(kind, name, snapshot), from);
+            return build(snapshot.height(), new ReceiptEntries().claim(kind, name, snapshot), from);
         }
     }
 
@@ -322,7 +322,7 @@ final class LedgerChain {
                     new Receipt.Unexecuted(
                             id,
                             expiry,
-                            new Receipt.Entry(LedgerEntries.EXECUTED, "", snapshot.get(key), snapshot.prove(key)),
+                            new Receipt.Entry(ReceiptEntries.EXECUTED, "", snapshot.get(key), snapshot.prove(key)),
                             ((Absence.Proven) queries.absence(id, expiry)).gaps()),
                     Optional.empty());
         }

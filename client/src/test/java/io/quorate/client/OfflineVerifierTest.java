@@ -8,7 +8,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.codec.StoredForms;
@@ -41,7 +41,7 @@ class OfflineVerifierTest {
         Outcome protobuf = verifier.verify(StoredForms.encode(receipt), Optional.empty());
         assertThat(json).isInstanceOf(Outcome.Proven.class);
         assertThat(protobuf).isInstanceOf(Outcome.Proven.class);
-        return Statement.of((Outcome.Proven) json, Ledger.SCHEMAS);
+        return Statement.of((Outcome.Proven) json, BuiltInModules.SCHEMAS);
     }
 
     /** Adds two blocks: a member registers an instance, and that votes yes on a shared topic. */

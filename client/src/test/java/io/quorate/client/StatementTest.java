@@ -8,7 +8,7 @@ import io.quorate.api.text.Quoted;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
@@ -83,7 +83,8 @@ class StatementTest {
                 Hash.ZERO);
         VotingPower power = new VotingPower(300);
         return Statement.of(
-                new Outcome.Proven(claim, header, header, power, power, 1, false, List.of("ed25519")), Ledger.SCHEMAS);
+                new Outcome.Proven(claim, header, header, power, power, 1, false, List.of("ed25519")),
+                BuiltInModules.SCHEMAS);
     }
 
     @Test

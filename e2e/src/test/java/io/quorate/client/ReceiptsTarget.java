@@ -5,7 +5,7 @@ import static io.quorate.e2e.fuzz.Oracles.decoded;
 import static io.quorate.e2e.fuzz.Oracles.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
@@ -70,7 +70,7 @@ public final class ReceiptsTarget implements FuzzTarget {
         result = chain.block(executed, join).get(0);
         chain.endEpoch();
         chain.pause(Duration.ofMinutes(3));
-        approval = chain.receipt(LedgerEntries.DECISION, TOPIC);
+        approval = chain.receipt(ReceiptEntries.DECISION, TOPIC);
         require(gate.verify(approval, expected) instanceof Approval.Approved, "the decision meets its policy");
     }
 
@@ -114,8 +114,8 @@ public final class ReceiptsTarget implements FuzzTarget {
         }
         for (Receipt receipt : List.of(
                 approval,
-                chain.receipt(LedgerEntries.KEY, "alice/k"),
-                chain.receipt(LedgerEntries.KEY, "absent"),
+                chain.receipt(ReceiptEntries.KEY, "alice/k"),
+                chain.receipt(ReceiptEntries.KEY, "absent"),
                 chain.receipt(executed.id()),
                 chain.unexecuted(new TransactionId(Hash.ZERO), executed.expiry()))) {
             seeds.add(ReceiptJson.tree(receipt).toString().getBytes(UTF_8));
@@ -147,7 +147,7 @@ public final class ReceiptsTarget implements FuzzTarget {
         ForgedState state = new ForgedState(chain.genesis, approval);
         Reference entry = state.entries().get(number);
         state.bytes(entry, genuine -> value);
-        if (entry.kind().equals(LedgerEntries.REQUEST)) {
+        if (entry.kind().equals(ReceiptEntries.REQUEST)) {
             state.rehashRequest();
         }
         Approval verdict = gate.verify(state.receipt(), expected);
@@ -215,7 +215,7 @@ public final class ReceiptsTarget implements FuzzTarget {
 
     private boolean isTrue(Receipt.Claim claim) {
         if (claim instanceof Receipt.Entry entry) {
-            StateKey key = new LedgerEntries().key(entry.kind(), entry.name()).orElseThrow();
+            StateKey key = new ReceiptEntries().key(entry.kind(), entry.name()).orElseThrow();
             return entry.value()
                             .map(Bytes::of)
                             .equals(chain.store.state().get(key).map(Bytes::of))

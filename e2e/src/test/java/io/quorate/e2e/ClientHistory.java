@@ -10,7 +10,7 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.modules.values.KvResult;
 import io.quorate.protocol.types.BlockTime;
@@ -114,7 +114,7 @@ final class ClientHistory {
                     new KeyValueHistory.Request.Put(write.value(), new KeyValueHistory.Expected.Anything()),
                     write.start());
             write.answer()
-                    .map(done -> (KvResult.Put) Ledger.result(
+                    .map(done -> (KvResult.Put) BuiltInModules.result(
                             ((TransactionResult.Ok) done.result()).results().get(0)))
                     .ifPresent(put -> call.answer(
                             put.created() ? KeyValueHistory.Response.CREATED : KeyValueHistory.Response.DONE,

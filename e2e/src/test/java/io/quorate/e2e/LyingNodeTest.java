@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptJson;
-import io.quorate.api.rpc.LedgerAnswers;
+import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.client.About;
@@ -214,7 +214,7 @@ class LyingNodeTest {
         byzantine()
                 .answer(
                         "system.get_state",
-                        "{\"result\":" + PartialAnswers.complete(invented, LedgerAnswers.State.class) + "}");
+                        "{\"result\":" + PartialAnswers.complete(invented, BuiltInAnswers.State.class) + "}");
         for (String each : List.of(topic, name("unopened"))) {
             CommandResult gate = CommandResult.of(
                     "gate",

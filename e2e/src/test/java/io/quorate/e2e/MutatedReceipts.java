@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.api.json.Json;
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.InstanceKey;
@@ -185,7 +185,7 @@ final class MutatedReceipts {
         } else {
             state.bytes(entry, value -> mutateValue(entry.kind(), value, mutation));
         }
-        if (entry.kind().equals(LedgerEntries.REQUEST)) {
+        if (entry.kind().equals(ReceiptEntries.REQUEST)) {
             state.rehashRequest();
         }
         setBytes(vector, StoredForms.encode(state.receipt()));
@@ -198,10 +198,10 @@ final class MutatedReceipts {
             return wire.damage(value);
         }
         Table<?> table = switch (kind) {
-            case LedgerEntries.DECISION -> QuorumTables.DECISIONS;
-            case LedgerEntries.REQUEST -> QuorumTables.REQUESTS;
-            case LedgerEntries.ELECTORS -> QuorumTables.ELECTORATES;
-            case LedgerEntries.BALLOT -> QuorumTables.BALLOTS;
+            case ReceiptEntries.DECISION -> QuorumTables.DECISIONS;
+            case ReceiptEntries.REQUEST -> QuorumTables.REQUESTS;
+            case ReceiptEntries.ELECTORS -> QuorumTables.ELECTORATES;
+            case ReceiptEntries.BALLOT -> QuorumTables.BALLOTS;
             default -> InstanceKey.TABLE;
         };
         Message.Builder message = table.decode(value).toBuilder();

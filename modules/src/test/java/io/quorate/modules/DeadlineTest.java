@@ -1,6 +1,6 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static io.quorate.modules.Poll.listed;
 import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -121,7 +121,7 @@ class DeadlineTest {
      */
     @Test
     void blockClosesAtMostAHundredOverdueDecisions() {
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        BuiltInTestChain chain = BuiltInTestChain.fresh();
         chain.register("anna/late");
         int decisions = 2 * CLOSINGS + 1;
         openUntil(chain, "anna/t", decisions, 1_000);
@@ -150,8 +150,8 @@ class DeadlineTest {
      */
     @Test
     void anOverdueDecisionIsClosedByItsPruning() {
-        LedgerTestChain chain =
-                new LedgerTestChain(new LedgerTerms(10_000, 10, 1 << 20, Duration.ofSeconds(1_000), List.of()));
+        BuiltInTestChain chain =
+                new BuiltInTestChain(new BuiltInSettings(10_000, 10, 1 << 20, Duration.ofSeconds(1_000), List.of()));
         BlockTime start = chain.time();
         int decisions = CLOSINGS + 2;
         openUntil(chain, "anna/t", decisions, 1_000);
@@ -175,8 +175,8 @@ class DeadlineTest {
     /** A decision that a block closes late can be pruned at the same time as the others. */
     @Test
     void theRetentionRunsFromTheDeadline() {
-        LedgerTestChain chain =
-                new LedgerTestChain(new LedgerTerms(10_000, 10, 1 << 20, Duration.ofSeconds(50), List.of()));
+        BuiltInTestChain chain =
+                new BuiltInTestChain(new BuiltInSettings(10_000, 10, 1 << 20, Duration.ofSeconds(50), List.of()));
         BlockTime start = chain.time();
         openUntil(chain, "anna/t", CLOSINGS + 1, 100);
         Operation first = new QuorumOperation.PruneDecision("anna/t0");
@@ -191,7 +191,8 @@ class DeadlineTest {
     /** If a transaction fails after a pruning, the decision is closed later by a block. */
     @Test
     void aFailedPruningDoesNotCloseTheDecision() {
-        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10_000, 10, 1 << 20, Duration.ZERO, List.of()));
+        BuiltInTestChain chain =
+                new BuiltInTestChain(new BuiltInSettings(10_000, 10, 1 << 20, Duration.ZERO, List.of()));
         int decisions = CLOSINGS + 1;
         openUntil(chain, "anna/t", decisions, 100);
         Operation prune = new QuorumOperation.PruneDecision("anna/t" + (decisions - 1));
@@ -206,7 +207,7 @@ class DeadlineTest {
 
     @Test
     void decidedDecisionsDoNotCountTowardsTheLimitOfClosingsPerBlock() {
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        BuiltInTestChain chain = BuiltInTestChain.fresh();
         chain.register("anna/a");
         openUntil(chain, "anna/decided", 1_500, 1_000);
         openUntil(chain, "anna/open", 70, 1_000);
@@ -228,7 +229,7 @@ class DeadlineTest {
         Poll poll = Poll.of("a", "b");
         OpenDecision open = new OpenDecision(Poll.TOPIC, rules(listed("a"), QuorumKind.PLURALITY, poll.until(100)));
 
-        assertThat(poll.chain.fail(LedgerTestChain.keyOf("anna/a"), open, Poll.cast("a", "x"), Poll.cast("a", "x")))
+        assertThat(poll.chain.fail(BuiltInTestChain.keyOf("anna/a"), open, Poll.cast("a", "x"), Poll.cast("a", "x")))
                 .isEqualTo(FailureCode.DECISION_CLOSED);
         assertThat(poll.chain.decision(Poll.TOPIC)).isEmpty();
         assertThat(poll.chain.queries().usage("anna").openDecisions()).isZero();
@@ -237,7 +238,7 @@ class DeadlineTest {
         assertThat(poll.chain.events()).isEmpty();
     }
 
-    private static void openUntil(LedgerTestChain chain, String prefix, int count, int seconds) {
+    private static void openUntil(BuiltInTestChain chain, String prefix, int count, int seconds) {
         List<Operation> operations = new ArrayList<>();
         BallotRule rule = new BallotRule.Open(Optional.of(chain.time().plus(Duration.ofSeconds(seconds))));
         for (String topic : names(prefix, count)) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.chain.RandomStaking;
-import io.quorate.modules.LedgerQueries.DecisionView;
-import io.quorate.modules.LedgerQueries.ValueView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.ValueView;
 import io.quorate.modules.RandomChain.Step;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
@@ -152,8 +152,8 @@ class DeterminismTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void theDivisionIntoBlocksDoesNotChangeDecisions(long seed) {
-        LedgerTestChain together = RandomChain.fresh();
-        LedgerTestChain separate = RandomChain.fresh();
+        BuiltInTestChain together = RandomChain.fresh();
+        BuiltInTestChain separate = RandomChain.fresh();
         for (Step step : RandomChain.steps(seed, BLOCKS)) {
             List<TransactionResult> results = together.block(step.time(), step.transactions());
             List<TransactionResult> others =
@@ -176,7 +176,7 @@ class DeterminismTest {
                         together.events().stream().map(Event::toString).toList());
     }
 
-    private static List<String> decisions(LedgerTestChain chain) {
+    private static List<String> decisions(BuiltInTestChain chain) {
         return chain.queries().latestDecisions(chain.time(), 0, 100).stream()
                 .map(summary -> chain.decision(summary.topic()).orElseThrow())
                 .map(DeterminismTest::words)
@@ -201,7 +201,7 @@ class DeterminismTest {
                 Boolean.toString(view.pruned()));
     }
 
-    private static List<String> holdings(LedgerTestChain chain) {
+    private static List<String> holdings(BuiltInTestChain chain) {
         Stream<String> values = Stream.iterate(0, i -> i + 1)
                 .limit(24)
                 .map(i -> chain.queries().value(RandomOperations.MEMBERS.get(i / 6) + "/key" + i % 6))
@@ -217,8 +217,8 @@ class DeterminismTest {
 
     @Test
     void theSameBlocksGiveTheSameChanges() {
-        LedgerTestChain first = RandomChain.fresh();
-        LedgerTestChain second = RandomChain.fresh();
+        BuiltInTestChain first = RandomChain.fresh();
+        BuiltInTestChain second = RandomChain.fresh();
         for (Step step : RandomChain.steps(7, BLOCKS)) {
             first.block(step.time(), step.transactions());
             second.block(step.time(), step.transactions());

@@ -1,6 +1,6 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static io.quorate.modules.Poll.listed;
 import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,7 +39,7 @@ class ElectorateTest {
 
     @Test
     void openDecisionAndAFirstVoteCreateTheSameRules() {
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        BuiltInTestChain chain = BuiltInTestChain.fresh();
         chain.succeed(ANNA, new OpenDecision("anna/one", DecisionRules.ofFirst(5)));
         chain.register("anna/b").cast(new CastVote("anna/b", "anna/two", "v", Optional.of(5)));
 
@@ -87,7 +87,7 @@ class ElectorateTest {
 
     @Test
     void theLargestListFitsIntoATransaction() {
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        BuiltInTestChain chain = BuiltInTestChain.fresh();
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < Electorate.MAX_SIZE; i++) {
             ids.add("anna/voter-" + i);
@@ -136,7 +136,7 @@ class ElectorateTest {
     @Test
     void theOpenerIsChargedForADecisionUntilItCloses() {
         Poll poll = new Poll(
-                new LedgerTestChain(new LedgerTerms(1, 1, 2_000, LedgerTerms.DEFAULT.retention(), List.of())),
+                new BuiltInTestChain(new BuiltInSettings(1, 1, 2_000, BuiltInSettings.DEFAULT.retention(), List.of())),
                 "a",
                 "b",
                 "c");

@@ -36,7 +36,7 @@ class FailureTest {
         GoldenFiles.check(
                 getClass(),
                 "failures.txt",
-                Ledger.SCHEMAS.all().stream()
+                BuiltInModules.SCHEMAS.all().stream()
                         .flatMap(schema -> schema.failures().stream()
                                 .map(reason -> schema.name() + " " + reason.code() + " " + reason.variant()))
                         .toList());
@@ -53,9 +53,9 @@ class FailureTest {
 
     @Test
     void failureMessageIsBuiltFromTheDetailsAndIsNotHashed() {
-        TransactionResult result = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
+        TransactionResult result = BuiltInTestChain.fresh().apply(BuiltInTestChain.ANNA, Poll.cast("web-1", "v"));
 
-        assertThat(Ledger.SCHEMAS.message((TransactionResult.Failed) result))
+        assertThat(BuiltInModules.SCHEMAS.message((TransactionResult.Failed) result))
                 .isEqualTo("instance anna/web-1 is not registered");
         assertThat(new String(result.toBytes(), StandardCharsets.ISO_8859_1))
                 .endsWith("web-1")
@@ -65,11 +65,11 @@ class FailureTest {
     @Test
     void forgedDetailsNeverAppearInTheFailureMessage() {
         for (String details : List.of("09", "1200", "12031201ff", "7801")) {
-            assertThat(Ledger.SCHEMAS.message(new TransactionResult.Failed(
+            assertThat(BuiltInModules.SCHEMAS.message(new TransactionResult.Failed(
                             ID, 0, "quorum", "NOT_REGISTERED", HexFormat.of().parseHex(details))))
                     .isEqualTo("this version cannot decode the details of the failure");
         }
-        assertThat(Ledger.SCHEMAS.message(
+        assertThat(BuiltInModules.SCHEMAS.message(
                         QuorumFailures.NOT_REGISTERED.with("\u001b[2J{}").toResult(ID, 0, "quorum")))
                 .isEqualTo("instance ?[2J{} is not registered");
     }
@@ -79,15 +79,15 @@ class FailureTest {
         Map<String, byte[]> byMessage = new TreeMap<>();
         mutated().filter(bytes -> bytes.length > 0).forEach(bytes -> {
             try {
-                var unused = Ledger.operation(bytes);
+                var unused = BuiltInModules.operation(bytes);
             } catch (IllegalArgumentException e) {
                 byMessage.put(String.valueOf(e.getMessage()), bytes);
             }
         });
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        BuiltInTestChain chain = BuiltInTestChain.fresh();
         assertThat(byMessage).hasSizeGreaterThan(20).allSatisfy((message, bytes) -> {
             Transaction sent = chain.transactionOf(
-                    LedgerTestChain.ANNA, chain.time().plus(LedgerTestChain.MINUTE), List.of(bytes));
+                    BuiltInTestChain.ANNA, chain.time().plus(BuiltInTestChain.MINUTE), List.of(bytes));
             TransactionResult.Failed failed =
                     (TransactionResult.Failed) chain.block(sent).get(0);
             assertThat(failed.code()).isEqualTo(message.contains("built-in") ? "UNKNOWN_MODULE" : MALFORMED);
@@ -119,9 +119,9 @@ class FailureTest {
 
     @Test
     void evidenceBesideAnotherOperationIsMalformed() {
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        BuiltInTestChain chain = BuiltInTestChain.fresh();
         assertThat(chain.fail(
-                        LedgerTestChain.ANNA,
+                        BuiltInTestChain.ANNA,
                         Poll.cast("i", "v"),
                         new SubmitEvidence(MemberChain.of(1, 1).equivocation("b", new Epoch(1), 4))))
                 .isEqualTo(FailureCode.MALFORMED_OPERATION);

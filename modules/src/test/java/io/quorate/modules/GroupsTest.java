@@ -85,8 +85,9 @@ class GroupsTest {
         poll.vote("a2=x b1=x");
         assertThat(poll.refusedVote("a1", "x")).isEqualTo(FailureCode.DECISION_CLOSED);
 
-        poll.chain.nextAt(poll.chain.time().plus(LedgerTerms.DEFAULT.retention().plus(Duration.ofSeconds(1))));
-        poll.chain.succeed(LedgerTestChain.ANNA, new PruneDecision(Poll.TOPIC));
+        poll.chain.nextAt(
+                poll.chain.time().plus(BuiltInSettings.DEFAULT.retention().plus(Duration.ofSeconds(1))));
+        poll.chain.succeed(BuiltInTestChain.ANNA, new PruneDecision(Poll.TOPIC));
         poll.chain.block();
         assertThat(poll.view().electors()).isEmpty();
         assertThat(poll.view().result()).contains("x");
@@ -131,6 +132,6 @@ class GroupsTest {
         swapped[first] = 'b';
         swapped[second] = 'a';
 
-        assertThat(Ledger.operation(swapped).encode()).isEqualTo(sorted);
+        assertThat(BuiltInModules.operation(swapped).encode()).isEqualTo(sorted);
     }
 }

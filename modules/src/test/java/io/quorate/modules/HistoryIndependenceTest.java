@@ -1,6 +1,6 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.NodeHistories;
@@ -39,7 +39,7 @@ class HistoryIndependenceTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void stateIsHistoryIndependentForDecisionsAndValues(long seed) {
-        LedgerTestChain chain = RandomChain.fresh();
+        BuiltInTestChain chain = RandomChain.fresh();
         chain.compareHistories(seed);
         for (RandomChain.Step step : RandomChain.steps(seed, 120)) {
             chain.block(step.time(), step.transactions());
@@ -62,7 +62,8 @@ class HistoryIndependenceTest {
 
     private static void fullBlocks(long seed, int blocks) {
         Random random = new Random(seed);
-        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10_000, 10, 1 << 30, Duration.ZERO, List.of()));
+        BuiltInTestChain chain =
+                new BuiltInTestChain(new BuiltInSettings(10_000, 10, 1 << 30, Duration.ZERO, List.of()));
         chain.register(VOTERS);
         NodeHistories nodes = new NodeHistories(chain.ledger(), MemoryState.of(chain.entries()), seed);
         int full = 0;
@@ -71,7 +72,8 @@ class HistoryIndependenceTest {
             BlockTime time = chain.time().plus(Duration.ofMinutes(block % 5 == 4 ? 75 : 5));
             List<Transaction> pending = new ArrayList<>();
             for (Operation operation : operations(random, block, time)) {
-                PublicKey sender = operation instanceof CastVote vote ? LedgerTestChain.keyOf(vote.instanceId()) : ANNA;
+                PublicKey sender =
+                        operation instanceof CastVote vote ? BuiltInTestChain.keyOf(vote.instanceId()) : ANNA;
                 pending.add(chain.transaction(sender, time.plus(Duration.ofMinutes(random.nextInt(20))), operation));
             }
             BlockContext context = chain.context(time);

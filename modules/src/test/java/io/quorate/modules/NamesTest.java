@@ -46,11 +46,11 @@ class NamesTest {
     private static final String RELEASE = "alice/release-7";
     private static final Bytes NONCE = Bytes.of(new byte[Commitment.NONCE_BYTES]);
 
-    private LedgerTestChain chain = LedgerTestChain.fresh();
+    private BuiltInTestChain chain = BuiltInTestChain.fresh();
     private int keys;
 
     private Signer newKey() {
-        return LedgerTestChain.key("key " + keys++);
+        return BuiltInTestChain.key("key " + keys++);
     }
 
     /** Registers an instance under a new key, which it returns. */
@@ -122,7 +122,7 @@ class NamesTest {
 
     @Test
     void aDevelopmentChainSharesNothingButTopicsWithoutASlash() {
-        chain = LedgerTestChain.development(LedgerTerms.DEFAULT, 10, 10, 10);
+        chain = BuiltInTestChain.development(BuiltInSettings.DEFAULT, 10, 10, 10);
 
         assertThat(chain.fail(BOB, open(RELEASE))).isEqualTo(NOT_OWNER);
         assertThat(chain.fail(BOB, open("nobody/lunch"))).isEqualTo(NOT_OWNER);
@@ -167,7 +167,7 @@ class NamesTest {
     @ParameterizedTest
     @EnumSource(names = {"STAKE", "EFFECTIVE"})
     void electorHasItsMembersWeightAndNoStakeCountsTwice(Weighting weighting) {
-        chain = new LedgerTestChain(LedgerTerms.DEFAULT, 30, 20, 10);
+        chain = new BuiltInTestChain(BuiltInSettings.DEFAULT, 30, 20, 10);
         Stream.of("alice/ann", "alice/abe", "bob/ben").forEach(this::register);
 
         assertThat(code(ALICE, weighted(weighting, "alice/ann", "alice/abe", "bob/ben")))
@@ -199,7 +199,7 @@ class NamesTest {
 
     @Test
     void onADevelopmentChainAnyInstanceOpensATopicWithoutASlashAndVotesInIt() {
-        chain = LedgerTestChain.development(new LedgerTerms(2, 2, 1 << 20, Duration.ZERO, List.of()), 10, 10, 10);
+        chain = BuiltInTestChain.development(new BuiltInSettings(2, 2, 1 << 20, Duration.ZERO, List.of()), 10, 10, 10);
         PublicKey ann = register("alice/ann");
         PublicKey ben = register("bob/ben");
         succeed(ann, vote("alice/ann", "lunch"));
@@ -239,7 +239,7 @@ class NamesTest {
         BallotRule.Secret secret = new BallotRule.Secret(
                 chain.time().plus(Duration.ofSeconds(20)), chain.time().plus(Duration.ofSeconds(50)));
         Operation commit = new QuorumOperation.CommitBallot(
-                "bob/ann", RELEASE, Commitment.of(LedgerTestChain.ID, RELEASE, "bob/ann", "approve", NONCE));
+                "bob/ann", RELEASE, Commitment.of(BuiltInTestChain.ID, RELEASE, "bob/ann", "approve", NONCE));
         succeed(ALICE, open(RELEASE, secret, "bob/ann"));
         succeed(old, commit);
 
@@ -289,7 +289,7 @@ class NamesTest {
 
     @Test
     void allKeysOfAMemberShareOneQuota() {
-        chain = new LedgerTestChain(new LedgerTerms(2, 2, 1 << 20, Duration.ZERO, List.of()));
+        chain = new BuiltInTestChain(new BuiltInSettings(2, 2, 1 << 20, Duration.ZERO, List.of()));
         List<PublicKey> own = IntStream.range(0, 3)
                 .mapToObj(at -> register("alice/i" + at, ""))
                 .toList();
@@ -303,7 +303,7 @@ class NamesTest {
 
     @Test
     void pruningByAnotherKeyReleasesEachMembersChargesAndNeverFreesTheTopic() {
-        chain = new LedgerTestChain(new LedgerTerms(2, 2, 1 << 20, Duration.ZERO, List.of()));
+        chain = new BuiltInTestChain(new BuiltInSettings(2, 2, 1 << 20, Duration.ZERO, List.of()));
         PublicKey ann = register("bob/ann");
         succeed(register("alice/ci", "release-"), open(RELEASE, "bob/ann"));
         succeed(ann, vote("bob/ann", RELEASE));

@@ -1,12 +1,12 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
-import static io.quorate.modules.LedgerTestChain.BEN;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
-import io.quorate.modules.LedgerQueries.DecisionView;
-import io.quorate.modules.LedgerQueries.Tally;
+import io.quorate.modules.BuiltInQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.Tally;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.quorum.QuorumEvents;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ledger.md, Decisions. */
 class OpenBallotTest {
-    private final LedgerTestChain chain = LedgerTestChain.fresh().register("anna/i", "anna/a", "anna/b");
+    private final BuiltInTestChain chain = BuiltInTestChain.fresh().register("anna/i", "anna/a", "anna/b");
 
     @ParameterizedTest(name = "of {0} instances {1} decide")
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4", "999, 500", "1000, 501"})

@@ -87,8 +87,8 @@ class OperationTest {
                 new RevealBallot("alice/i", "t", "v", NONCE),
                 new PruneDecision("t"),
                 new OpenDecision("t", GROUPED, Optional.of(REQUEST)),
-                SignedPoll.signed(VoteStatement.vote(LedgerTestChain.ID, "t", REQUEST, "alice/i", "approve", "fine")),
-                SignedPoll.signed(VoteStatement.withdrawal(LedgerTestChain.ID, "t", REQUEST, "alice/i", "")),
+                SignedPoll.signed(VoteStatement.vote(BuiltInTestChain.ID, "t", REQUEST, "alice/i", "approve", "fine")),
+                SignedPoll.signed(VoteStatement.withdrawal(BuiltInTestChain.ID, "t", REQUEST, "alice/i", "")),
                 new QuorumOperation.WithdrawVote("alice/i", "t", "left", Optional.empty()),
                 new QuorumOperation.CancelDecision("t"));
     }
@@ -107,12 +107,12 @@ class OperationTest {
             Weighting.EQUAL,
             new BallotRule.Open(Optional.of(new BlockTime(256))));
     private static final Bytes NONCE = Bytes.of(HexFormat.of().parseHex("2a".repeat(32)));
-    private static final Hash COMMITMENT = Commitment.of(LedgerTestChain.ID, "t", "i", "v", NONCE);
+    private static final Hash COMMITMENT = Commitment.of(BuiltInTestChain.ID, "t", "i", "v", NONCE);
 
     @ParameterizedTest
     @MethodSource("operations")
     void encodingAndDecodingAreInverse(Operation operation) {
-        assertThat(Ledger.operation(operation.encode())).isEqualTo(operation);
+        assertThat(BuiltInModules.operation(operation.encode())).isEqualTo(operation);
     }
 
     @Test
@@ -132,12 +132,12 @@ class OperationTest {
         assertThat(COMMITMENT)
                 .isEqualTo(Blake3.hash(HexFormat.of()
                         .parseHex("00000011" + HexFormat.of().formatHex("quorate.ballot.v1".getBytes(UTF_8))
-                                + "00000020" + LedgerTestChain.ID.hash().toHex()
+                                + "00000020" + BuiltInTestChain.ID.hash().toHex()
                                 + "0000000174" + "0000000169" + "0000000176"
                                 + "00000020" + "2a".repeat(32))))
                 .isEqualTo(Hash.fromHex("50970c1fe401420e5fe7e6f3613395721b7c1e58d883f8042ec42f27a29f91cb"));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Commitment.of(LedgerTestChain.ID, "t", "i", "v", Bytes.of(new byte[31])));
+                .isThrownBy(() -> Commitment.of(BuiltInTestChain.ID, "t", "i", "v", Bytes.of(new byte[31])));
     }
 
     @Test
@@ -191,10 +191,10 @@ class OperationTest {
         byte[] bytes = operation.encode();
         for (int length = 0; length < bytes.length; length++) {
             byte[] prefix = Arrays.copyOf(bytes, length);
-            assertThatIllegalArgumentException().isThrownBy(() -> Ledger.operation(prefix));
+            assertThatIllegalArgumentException().isThrownBy(() -> BuiltInModules.operation(prefix));
         }
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Ledger.operation(Arrays.copyOf(bytes, bytes.length + 1)))
+                .isThrownBy(() -> BuiltInModules.operation(Arrays.copyOf(bytes, bytes.length + 1)))
                 .withMessageContaining("malformed");
     }
 
@@ -207,8 +207,8 @@ class OperationTest {
         for (int i = 0; i < 15_000; i++) {
             byte[] bytes = mutated(random);
             try {
-                Operation operation = Ledger.operation(bytes);
-                assertThat(Ledger.operation(operation.encode()))
+                Operation operation = BuiltInModules.operation(bytes);
+                assertThat(BuiltInModules.operation(operation.encode()))
                         .as("seed %d: %s", seed, HexFormat.of().formatHex(bytes))
                         .isEqualTo(operation);
                 decoded++;
@@ -251,8 +251,8 @@ class OperationTest {
     }
 
     private static final Slash SLASH = new Slash(
-            LedgerTestChain.ANNA,
-            LedgerTestChain.ANNA,
+            BuiltInTestChain.ANNA,
+            BuiltInTestChain.ANNA,
             Slash.Reason.COLLUSION,
             Round.of(1, 2),
             new VotingPower(3),
@@ -267,7 +267,7 @@ class OperationTest {
         List<String> lines = new ArrayList<>();
         for (Result result : List.of(
                 new StakingResult.Queued(0),
-                new StakingResult.Rotating(LedgerTestChain.ANNA),
+                new StakingResult.Rotating(BuiltInTestChain.ANNA),
                 new QuorumResult.Voted("t", 1, 2, Decision.Status.OPEN, Optional.empty()),
                 new QuorumResult.Voted("t", 2, 1L << 62, Decision.Status.DECIDED, Optional.of("v")),
                 new QuorumResult.Opened("t", 7, 4),
@@ -277,10 +277,10 @@ class OperationTest {
                 new KvResult.Deleted("k"),
                 new Slashed(List.of(SLASH, SLASH)))) {
             byte[] bytes = result.encode();
-            assertThat(Ledger.result(bytes)).isEqualTo(result);
+            assertThat(BuiltInModules.result(bytes)).isEqualTo(result);
             lines.add(result.getClass().getSimpleName() + " " + HexFormat.of().formatHex(bytes));
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> Ledger.result(Arrays.copyOf(bytes, bytes.length - 1)));
+                    .isThrownBy(() -> BuiltInModules.result(Arrays.copyOf(bytes, bytes.length - 1)));
         }
         GoldenFiles.check(getClass(), "results.txt", lines);
     }

@@ -1,13 +1,13 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Decision.Status;
@@ -38,17 +38,17 @@ import java.util.stream.Stream;
 final class Poll {
     static final String TOPIC = "anna/lunch";
 
-    final LedgerTestChain chain;
+    final BuiltInTestChain chain;
     private final BlockTime start;
 
-    Poll(LedgerTestChain chain, String... instances) {
+    Poll(BuiltInTestChain chain, String... instances) {
         this.chain = chain;
         chain.register(ids(instances));
         start = chain.time();
     }
 
     static Poll of(String... instances) {
-        return new Poll(LedgerTestChain.fresh(), instances);
+        return new Poll(BuiltInTestChain.fresh(), instances);
     }
 
     static String id(String instance) {
@@ -124,7 +124,7 @@ final class Poll {
     }
 
     static Hash commitment(String instance, String value) {
-        return Commitment.of(LedgerTestChain.ID, TOPIC, id(instance), value, nonce(instance));
+        return Commitment.of(BuiltInTestChain.ID, TOPIC, id(instance), value, nonce(instance));
     }
 
     static CommitBallot committing(String instance, String value) {

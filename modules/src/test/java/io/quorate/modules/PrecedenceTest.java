@@ -1,7 +1,7 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
-import static io.quorate.modules.LedgerTestChain.BEN;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.BEN;
 import static io.quorate.modules.Poll.listed;
 import static io.quorate.modules.Poll.nonce;
 import static io.quorate.modules.Poll.rules;
@@ -47,8 +47,9 @@ import org.junit.jupiter.api.TestFactory;
  * with every possible pair of faults. The result must be the code that comes first in {@link FailureCode}.
  */
 class PrecedenceTest {
-    private static final PublicKey ALICE = LedgerTestChain.operator("alice");
-    private static final LedgerTerms LIMITS = new LedgerTerms(40, 100, 20_000, Duration.ofMinutes(5), List.of());
+    private static final PublicKey ALICE = BuiltInTestChain.operator("alice");
+    private static final BuiltInSettings LIMITS =
+            new BuiltInSettings(40, 100, 20_000, Duration.ofMinutes(5), List.of());
     private static final long HUGE = 1L << 60;
 
     /** The parts of an operation. It is valid until a fault changes a part. */
@@ -66,7 +67,7 @@ class PrecedenceTest {
         private BallotRule ballot = BallotRule.withoutDeadline();
 
         PublicKey sender() {
-            return sender.orElse(instance.equals("anna/ghost") ? ANNA : LedgerTestChain.keyOf(instance));
+            return sender.orElse(instance.equals("anna/ghost") ? ANNA : BuiltInTestChain.keyOf(instance));
         }
     }
 
@@ -79,7 +80,7 @@ class PrecedenceTest {
      * on every decision.
      */
     private static final class State {
-        private final LedgerTestChain chain = new LedgerTestChain(LIMITS, HUGE, 3, 3);
+        private final BuiltInTestChain chain = new BuiltInTestChain(LIMITS, HUGE, 3, 3);
         private final BlockTime start = chain.time();
 
         State() {
@@ -154,7 +155,7 @@ class PrecedenceTest {
         return new CommitBallot(
                 Poll.id(instance),
                 Poll.id(topic),
-                Commitment.of(LedgerTestChain.ID, Poll.id(topic), Poll.id(instance), "v", nonce(instance)));
+                Commitment.of(BuiltInTestChain.ID, Poll.id(topic), Poll.id(instance), "v", nonce(instance)));
     }
 
     private static RevealBallot reveal(String instance, String topic) {
@@ -348,7 +349,7 @@ class PrecedenceTest {
 
     @Test
     void operationsWithoutAFaultSucceed() {
-        LedgerTestChain chain = new State().chain;
+        BuiltInTestChain chain = new State().chain;
         chain.cast(vote("b", "open"));
         chain.cast(vote("b", "new"));
         chain.succeed(ANNA, new OpenDecision("anna/newer", rules(listed("a", "b"), QuorumKind.PLURALITY)));

@@ -1,6 +1,6 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.Chain;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProposedBlockTest {
-    private final LedgerTestChain chain = LedgerTestChain.fresh();
+    private final BuiltInTestChain chain = BuiltInTestChain.fresh();
 
     @Test
     void leaderEndsItsBlockBeforeTheResultsOfVotesGrowTooLarge() {
@@ -92,7 +92,7 @@ class ProposedBlockTest {
                 IntStream.range(0, 100).mapToObj(i -> "anna/t" + i).toList();
         topics.forEach(topic -> chain.succeed(ANNA, new QuorumOperation.OpenDecision(topic, rules)));
         chain.block(deadline.plus(Duration.ofSeconds(1)), List.of());
-        chain.nextAt(deadline.plus(LedgerTerms.DEFAULT.retention().plusHours(1)));
+        chain.nextAt(deadline.plus(BuiltInSettings.DEFAULT.retention().plusHours(1)));
         chain.block();
         chain.succeed(
                 ANNA, topics.stream().map(QuorumOperation.PruneDecision::new).toArray(Operation[]::new));

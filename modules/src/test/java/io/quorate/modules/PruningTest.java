@@ -1,7 +1,7 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
-import static io.quorate.modules.LedgerTestChain.BEN;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.BEN;
 import static io.quorate.modules.Poll.TOPIC;
 import static io.quorate.modules.Poll.listed;
 import static io.quorate.modules.Poll.rules;
@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableKeys;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.Electorate;
@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
 
 /** ledger.md, Transactions: PruneDecision, by its opener, after the retention: drops the votes, keeps the result. */
 class PruningTest {
-    private static final LedgerTerms HOUR = new LedgerTerms(1_000, 10, 1 << 20, Duration.ofHours(1), List.of());
+    private static final BuiltInSettings HOUR = new BuiltInSettings(1_000, 10, 1 << 20, Duration.ofHours(1), List.of());
 
     private static Poll decided() {
-        Poll poll = new Poll(new LedgerTestChain(HOUR), "a", "b", "c");
+        Poll poll = new Poll(new BuiltInTestChain(HOUR), "a", "b", "c");
         poll.open(rules(listed("a", "b", "c"), QuorumKind.PLURALITY));
         poll.then(100).vote("a=soup");
         poll.then(200).vote("b=stew");
@@ -77,7 +77,7 @@ class PruningTest {
 
     @Test
     void pruningAnOpenDecisionIsRefused() {
-        Poll poll = new Poll(new LedgerTestChain(HOUR), "a");
+        Poll poll = new Poll(new BuiltInTestChain(HOUR), "a");
         poll.open(rules(listed("a"), QuorumKind.PLURALITY, poll.until(100)));
 
         assertThat(poll.refusedPrune()).isEqualTo(FailureCode.TOO_EARLY);
@@ -97,7 +97,7 @@ class PruningTest {
 
     @Test
     void pruningReleasesTheChargesOfAllMembers() {
-        Poll poll = new Poll(new LedgerTestChain(HOUR), "ben/a", "ben/b", "ben/c");
+        Poll poll = new Poll(new BuiltInTestChain(HOUR), "ben/a", "ben/b", "ben/c");
         long bens = poll.chain.queries().usage("ben").bytes();
 
         poll.open(rules(listed("ben/a", "ben/b", "ben/c"), QuorumKind.SUPERMAJORITY, poll.secret(100, 200)));
@@ -128,7 +128,7 @@ class PruningTest {
     /** The call drops a part of a large decision, and upkeep the rest. Queries hide the remaining ones. */
     @Test
     void aBlockDropsABoundedNumberOfVotes() {
-        LedgerTestChain chain = new LedgerTestChain(HOUR);
+        BuiltInTestChain chain = new BuiltInTestChain(HOUR);
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             ids.add("ben/i" + i);
@@ -167,7 +167,7 @@ class PruningTest {
     void onlyTheResultStaysChargedAfterPruning() {
         String large = "v".repeat(QuorumOperation.MAX_VOTE_BYTES);
         for (QuorumKind quorum : List.of(QuorumKind.PLURALITY, QuorumKind.SUPERMAJORITY)) {
-            Poll poll = new Poll(new LedgerTestChain(HOUR), "ben/a", "ben/b", "ben/c");
+            Poll poll = new Poll(new BuiltInTestChain(HOUR), "ben/a", "ben/b", "ben/c");
             long bens = poll.chain.queries().usage("ben").bytes();
             poll.chain.register("bob/d");
             long bobs = poll.chain.queries().usage("bob").bytes();
@@ -182,19 +182,19 @@ class PruningTest {
             assertThat(poll.view().result()).isEqualTo(decided ? Optional.of(large) : Optional.empty());
             assertThat(poll.chain.queries().usage("ben").bytes()).isEqualTo(bens);
             assertThat(poll.chain.queries().usage("bob").bytes()).isEqualTo(bobs + (decided ? large.length() : 0));
-            assertThat(Optional.ofNullable(poll.chain.entries().get(LedgerQueries.decisionKey(TOPIC)))
+            assertThat(Optional.ofNullable(poll.chain.entries().get(BuiltInQueries.decisionKey(TOPIC)))
                             .orElseThrow()
                             .length)
                     .isBetween(decided ? large.length() : 0, 300 + (decided ? large.length() : 0));
         }
     }
 
-    private static final LedgerTerms AT_ONCE = new LedgerTerms(1_000, 10, 1 << 24, Duration.ZERO, List.of());
+    private static final BuiltInSettings AT_ONCE = new BuiltInSettings(1_000, 10, 1 << 24, Duration.ZERO, List.of());
 
     /** On a chain that only votes and prunes, the backlog of votes does not grow from block to block. */
     @Test
     void thePruningQueueKeepsUpWithVotes() {
-        LedgerTestChain chain = new LedgerTestChain(AT_ONCE);
+        BuiltInTestChain chain = new BuiltInTestChain(AT_ONCE);
         chain.register("anna/a");
         long registered = chain.queries().usage("anna").bytes();
         int each = 3 * 250;
@@ -222,7 +222,7 @@ class PruningTest {
     /** The same with long lists of electors, each of which a single operation creates. */
     @Test
     void thePruningQueueKeepsUpWithLists() {
-        LedgerTestChain chain = new LedgerTestChain(AT_ONCE);
+        BuiltInTestChain chain = new BuiltInTestChain(AT_ONCE);
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             ids.add("ben/" + (char) ('A' + i / 40) + (char) ('0' + i % 40 % 10) + (char) ('a' + i % 40 / 10));

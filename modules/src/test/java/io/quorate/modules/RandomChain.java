@@ -14,12 +14,12 @@ import java.util.Random;
  * other JVMs.
  */
 final class RandomChain {
-    private static final LedgerTerms LIMITS = new LedgerTerms(
+    private static final BuiltInSettings LIMITS = new BuiltInSettings(
             40,
             40,
             100_000,
             Duration.ofSeconds(4),
-            List.of(new LedgerTerms.Weight(LedgerTestChain.keyOf("anna/i0"), 9L)));
+            List.of(new BuiltInSettings.Weight(BuiltInTestChain.keyOf("anna/i0"), 9L)));
     private static final int BLOCKS_PER_ERA = 15;
 
     private RandomChain() {}
@@ -27,14 +27,14 @@ final class RandomChain {
     /** The transactions of one block time. */
     record Step(BlockTime time, List<Transaction> transactions) {}
 
-    static LedgerTestChain fresh() {
-        return LedgerTestChain.development(LIMITS, 30, 7, 1).register(RandomOperations.REGISTERED);
+    static BuiltInTestChain fresh() {
+        return BuiltInTestChain.development(LIMITS, 30, 7, 1).register(RandomOperations.REGISTERED);
     }
 
     /** Blocks to be executed on a fresh chain. */
     static List<Step> steps(long seed, int blocks) {
         Random random = new Random(seed);
-        LedgerTestChain clock = fresh();
+        BuiltInTestChain clock = fresh();
         RandomOperations operations = new RandomOperations(random);
         List<Step> steps = new ArrayList<>();
         BlockTime time = clock.time();
@@ -53,7 +53,7 @@ final class RandomChain {
 
     /** The state roots of all blocks, and a hash of all results and events. */
     static List<String> fingerprint(long seed, int blocks) {
-        LedgerTestChain chain = fresh();
+        BuiltInTestChain chain = fresh();
         List<String> lines = new ArrayList<>();
         for (Step step : steps(seed, blocks)) {
             chain.block(step.time(), step.transactions());

@@ -50,8 +50,8 @@ final class RandomOperations {
      * @param sender the name of an instance for its key, or of a member for its operator key
      */
     record Batch(String sender, List<Operation> operations) {
-        Transaction transaction(LedgerTestChain chain, BlockTime expiry) {
-            PublicKey key = sender.contains("/") ? LedgerTestChain.keyOf(sender) : LedgerTestChain.operator(sender);
+        Transaction transaction(BuiltInTestChain chain, BlockTime expiry) {
+            PublicKey key = sender.contains("/") ? BuiltInTestChain.keyOf(sender) : BuiltInTestChain.operator(sender);
             return chain.transaction(key, expiry, operations.toArray(Operation[]::new));
         }
     }
@@ -214,7 +214,7 @@ final class RandomOperations {
         Secret secret = secrets.computeIfAbsent(instance + " " + topic, name -> new Secret(value(), Bytes.of(nonce)));
         // Sometimes the commitment of another instance.
         String committer = random.nextInt(16) == 0 ? instance(0, 0) : instance;
-        Hash commitment = Commitment.of(LedgerTestChain.ID, topic, committer, secret.value(), secret.nonce());
+        Hash commitment = Commitment.of(BuiltInTestChain.ID, topic, committer, secret.value(), secret.nonce());
         return new CommitBallot(instance, topic, commitment);
     }
 

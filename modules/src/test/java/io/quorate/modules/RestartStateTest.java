@@ -18,15 +18,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestartStateTest {
     private static final ChainId NEW = new ChainId(Sha256.hash(new byte[] {9}));
 
-    private static void restart(LedgerTestChain chain, int part) {
+    private static void restart(BuiltInTestChain chain, int part) {
         chain.restart(NEW, chain.genesis().members(), part);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void decisionsInstancesAndValuesGoOnAsIfNothingHadHappened(long seed) {
-        LedgerTestChain original = RandomChain.fresh();
-        LedgerTestChain restarted = RandomChain.fresh();
+        BuiltInTestChain original = RandomChain.fresh();
+        BuiltInTestChain restarted = RandomChain.fresh();
         for (RandomChain.Step step : RandomChain.steps(seed, 90)) {
             if (original.height().number() % 20 == 7) {
                 restart(restarted, 7);

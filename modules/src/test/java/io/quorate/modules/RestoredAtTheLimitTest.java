@@ -1,6 +1,6 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.RestoredStateTest;
@@ -41,7 +41,7 @@ class RestoredAtTheLimitTest {
     private static final int LONG_VOTES = 2_100;
     private static final int MARGIN_BYTES = 3_000;
 
-    private final LedgerTestChain chain = LedgerTestChain.fresh();
+    private final BuiltInTestChain chain = BuiltInTestChain.fresh();
 
     @Test
     void aRestoredNodeGivesTheSameVerdictOnBothSidesOfTheLimit() {

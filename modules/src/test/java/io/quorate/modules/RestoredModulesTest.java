@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class RestoredModulesTest {
     @Test
     void everyChangedEntryIsRefused() {
-        LedgerTestChain chain = RandomChain.fresh();
+        BuiltInTestChain chain = RandomChain.fresh();
         for (RandomChain.Step step : RandomChain.steps(3, 40)) {
             chain.block(step.time(), step.transactions());
         }

@@ -1,6 +1,6 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.BEN;
+import static io.quorate.modules.BuiltInTestChain.BEN;
 import static io.quorate.modules.Poll.commitment;
 import static io.quorate.modules.Poll.listed;
 import static io.quorate.modules.Poll.nonce;
@@ -8,8 +8,8 @@ import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
-import io.quorate.modules.LedgerQueries.DecisionView;
-import io.quorate.modules.LedgerQueries.Tally;
+import io.quorate.modules.BuiltInQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.Tally;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.ballots.SealedBallot;
@@ -74,7 +74,7 @@ class SecretBallotTest {
         assertThat(view.sealedBallots())
                 .containsExactly(new SealedBallot(
                         "anna/a",
-                        LedgerTestChain.keyOf("anna/a"),
+                        BuiltInTestChain.keyOf("anna/a"),
                         1,
                         commitment("a", "soup"),
                         poll.chain.height().plus(-1),
@@ -82,7 +82,7 @@ class SecretBallotTest {
                         Optional.of(new SealedBallot.Reveal("soup", poll.chain.height(), reveal.id()))));
         assertThat(view.votes())
                 .containsExactly(new Ballot(
-                        "anna/a", LedgerTestChain.keyOf("anna/a"), "soup", 1, poll.chain.height(), reveal.id()));
+                        "anna/a", BuiltInTestChain.keyOf("anna/a"), "soup", 1, poll.chain.height(), reveal.id()));
     }
 
     // ---- deadlines
@@ -203,7 +203,7 @@ class SecretBallotTest {
     void aCommitmentOfAnotherDecisionCannotBeRevealed() {
         Poll poll = poll();
         poll.chain.cast(new CommitBallot(
-                "anna/a", Poll.TOPIC, Commitment.of(LedgerTestChain.ID, "dinner", "anna/a", "soup", nonce("a"))));
+                "anna/a", Poll.TOPIC, Commitment.of(BuiltInTestChain.ID, "dinner", "anna/a", "soup", nonce("a"))));
 
         poll.then(100);
         assertThat(poll.refusedReveal("a", "soup")).isEqualTo(FailureCode.INVALID_REVEAL);

@@ -1,7 +1,7 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
-import static io.quorate.modules.LedgerTestChain.BEN;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.BEN;
 import static io.quorate.modules.SignedPoll.APP;
 import static io.quorate.modules.SignedPoll.RELEASE;
 import static io.quorate.modules.SignedPoll.TOPIC;
@@ -65,7 +65,7 @@ class SignedDecisionTest {
     private static final String NO = Request.REJECT;
 
     private final SignedPoll poll = SignedPoll.ofFour();
-    private final LedgerTestChain chain = poll.chain;
+    private final BuiltInTestChain chain = poll.chain;
 
     @Nested
     class Requests {
@@ -206,7 +206,7 @@ class SignedDecisionTest {
             List<String> voters = IntStream.range(0, Request.MAX_ELECTORS)
                     .mapToObj(i -> "anna/" + "x".repeat(61) + (100 + i))
                     .toList();
-            SignedPoll large = new SignedPoll(LedgerTestChain.fresh(), voters);
+            SignedPoll large = new SignedPoll(BuiltInTestChain.fresh(), voters);
             Request request = new Request("d".repeat(Request.MAX_DESCRIPTION_BYTES), "", List.of(), Optional.empty());
             for (int i = 0; i < 12; i++) {
                 large.chain.succeed(ANNA, new OpenDecision("anna/" + i, large.majority(), Optional.of(request)));
@@ -278,7 +278,7 @@ class SignedDecisionTest {
         @Test
         void ourOwnKeySignsAStatementButCannotVoteWithoutOne() {
             chain.register("anna/program");
-            PublicKey key = LedgerTestChain.keyOf("anna/program");
+            PublicKey key = BuiltInTestChain.keyOf("anna/program");
             poll.open(Poll.rules(Poll.listed("program"), QuorumKind.MAJORITY), RELEASE);
 
             assertThat(chain.fail(key, new QuorumOperation.CastVote("anna/program", TOPIC, YES, Optional.empty())))
@@ -369,7 +369,7 @@ class SignedDecisionTest {
 
         @Test
         void anSshKeySendsNoTransactions() {
-            Transaction transaction = chain.transaction(LedgerTestChain.keyOf("alice/a"));
+            Transaction transaction = chain.transaction(BuiltInTestChain.keyOf("alice/a"));
 
             assertThat(chain.ledger().checkSender(chain.state(), transaction).map(Rejection::code))
                     .contains("UNKNOWN_SENDER");
@@ -464,7 +464,7 @@ class SignedDecisionTest {
             WithdrawVote unsigned = new WithdrawVote("alice/a", TOPIC, "", Optional.empty());
 
             assertThat(chain.fail(ANNA, unsigned)).isEqualTo(FailureCode.NOT_OWNER);
-            assertThat(chain.fail(LedgerTestChain.keyOf("alice/program"), unsigned))
+            assertThat(chain.fail(BuiltInTestChain.keyOf("alice/program"), unsigned))
                     .isEqualTo(FailureCode.NOT_OWNER);
             chain.succeed(operatorOf("alice/a"), unsigned);
 
@@ -558,7 +558,7 @@ class SignedDecisionTest {
             for (long seed = 0; seed < 60; seed++) {
                 Random random = new Random(seed);
                 Electorate.Grouped rule = new Electorate.Grouped(groups, 1 + random.nextInt(3), 1 + random.nextInt(2));
-                SignedPoll run = new SignedPoll(LedgerTestChain.fresh(), voters)
+                SignedPoll run = new SignedPoll(BuiltInTestChain.fresh(), voters)
                         .open(Poll.rules(rule, QuorumKind.GROUPS), RELEASE);
                 Map<String, String> votes = new TreeMap<>();
                 Status status = Status.OPEN;

@@ -1,6 +1,6 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.MemberChain;
@@ -13,7 +13,7 @@ import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.ssh.SshPublicKey;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.approvals.Request;
 import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
@@ -41,12 +41,12 @@ final class SignedPoll {
     static final Request RELEASE =
             new Request("Release 1.4", "https://example.org/1.4", List.of(APP), Optional.empty());
 
-    final LedgerTestChain chain;
+    final BuiltInTestChain chain;
     final List<String> voters;
     private final BlockTime start;
     private Request request = RELEASE;
 
-    SignedPoll(LedgerTestChain chain, List<String> voters) {
+    SignedPoll(BuiltInTestChain chain, List<String> voters) {
         this.chain = chain;
         this.voters = voters;
         chain.plant(state ->
@@ -56,7 +56,7 @@ final class SignedPoll {
 
     /** With the voters alice/a, bob/b, charlie/c and ben/d. */
     static SignedPoll ofFour() {
-        return new SignedPoll(LedgerTestChain.fresh(), List.of("alice/a", "bob/b", "charlie/c", "ben/d"));
+        return new SignedPoll(BuiltInTestChain.fresh(), List.of("alice/a", "bob/b", "charlie/c", "ben/d"));
     }
 
     static SshPublicKey sshKey(String name) {

@@ -24,13 +24,13 @@ class StateEncodingTest {
         poll.then(100).reveal("a=soup b=stew");
         Electorate groups = new Electorate.Grouped(List.of(Poll.ids("a"), Poll.ids("b")), 1, 1);
         poll.chain.succeed(
-                LedgerTestChain.keyOf("anna/a"),
+                BuiltInTestChain.keyOf("anna/a"),
                 new QuorumOperation.OpenDecision("anna/grouped", Poll.rules(groups, QuorumKind.GROUPS)),
                 new QuorumOperation.CastVote("anna/a", "anna/grouped", "yes", Optional.empty()),
                 new KvOperation.PutValue("anna/key", Bytes.ofText("value"), Optional.empty()));
 
         GoldenFiles.check(getClass(), "module-state.txt", GoldenFiles.lines(poll.chain.entries()));
-        assertThat(Decision.fromBytes(poll.chain.entries().get(LedgerQueries.decisionKey("anna/grouped")))
+        assertThat(Decision.fromBytes(poll.chain.entries().get(BuiltInQueries.decisionKey("anna/grouped")))
                         .result(poll.chain.time()))
                 .contains("yes");
     }

@@ -25,9 +25,9 @@ class SupermajorityTest {
     @ParameterizedTest(name = "of {0} equal votes {1}")
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 4", "6, 4", "7, 5", "10, 7", "999, 666", "1000, 667"})
     void twoThirdsBehindOneValueDecide(int total, int needed) {
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        BuiltInTestChain chain = BuiltInTestChain.fresh();
         chain.succeed(
-                LedgerTestChain.ANNA,
+                BuiltInTestChain.ANNA,
                 new QuorumOperation.OpenDecision(
                         "anna/t", rules(new Electorate.Open(total), QuorumKind.SUPERMAJORITY)));
         for (int i = 1; i <= needed; i++) {

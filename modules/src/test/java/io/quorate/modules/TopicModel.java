@@ -78,7 +78,7 @@ record TopicModel(
         if (!weights.isEmpty()) {
             return weights.containsKey(instance);
         }
-        return LedgerModel.isShared(topic) || LedgerModel.member(instance).equals(LedgerModel.member(opener));
+        return BuiltInModel.isShared(topic) || BuiltInModel.member(instance).equals(BuiltInModel.member(opener));
     }
 
     /** The votes with a known value, in order. */

@@ -1,14 +1,14 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
-import static io.quorate.modules.LedgerTestChain.BEN;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableKeys;
-import io.quorate.modules.LedgerQueries.ValueView;
+import io.quorate.modules.BuiltInQueries.ValueView;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** ledger.md, Transactions: PutValue and DeleteValue; and the quotas of a member. */
 class ValuesAndQuotasTest {
-    private final LedgerTestChain chain = LedgerTestChain.fresh();
+    private final BuiltInTestChain chain = BuiltInTestChain.fresh();
 
     @Test
     void onlyItsMemberWritesAndDeletesAKey() {
@@ -133,7 +133,7 @@ class ValuesAndQuotasTest {
     void aMalformedOperationIsReportedBeforeOtherFailures() {
         TransactionResult result = chain.block(chain.transactionOf(
                         ANNA,
-                        chain.time().plus(LedgerTestChain.MINUTE),
+                        chain.time().plus(BuiltInTestChain.MINUTE),
                         List.of(
                                 delete("anna/missing").encode(),
                                 put("anna/k", "1").encode(),
@@ -149,8 +149,8 @@ class ValuesAndQuotasTest {
 
     @Test
     void theQuotasOfAMemberAreEnforced() {
-        LedgerTestChain small =
-                new LedgerTestChain(new LedgerTerms(1, 2, 10_000, LedgerTerms.DEFAULT.retention(), List.of()));
+        BuiltInTestChain small =
+                new BuiltInTestChain(new BuiltInSettings(1, 2, 10_000, BuiltInSettings.DEFAULT.retention(), List.of()));
         small.register("anna/a", "anna/b");
         small.succeed(ANNA, put("anna/a", "1"), put("anna/b", "1"), put("anna/a", "2"));
         assertThat(small.fail(ANNA, put("anna/c", "1"))).isEqualTo(FailureCode.TOO_MANY_KEYS);
@@ -178,8 +178,8 @@ class ValuesAndQuotasTest {
 
     @Test
     void bytesOfStateAreChargedAndReleased() {
-        LedgerTestChain small =
-                new LedgerTestChain(new LedgerTerms(10, 10, 400, LedgerTerms.DEFAULT.retention(), List.of()));
+        BuiltInTestChain small =
+                new BuiltInTestChain(new BuiltInSettings(10, 10, 400, BuiltInSettings.DEFAULT.retention(), List.of()));
         small.succeed(ANNA, put("anna/key", "v".repeat(392)));
         assertThat(small.queries().usage("anna")).isEqualTo(new Usage(0, 1, 400));
         assertThat(small.fail(ANNA, put("anna/key", "v".repeat(393)))).isEqualTo(FailureCode.STATE_QUOTA_EXCEEDED);

@@ -1,15 +1,15 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
-import static io.quorate.modules.LedgerTestChain.BEN;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.BEN;
 import static io.quorate.modules.Poll.listed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.MemberChain;
-import io.quorate.modules.LedgerQueries.DecisionView;
-import io.quorate.modules.LedgerQueries.Tally;
+import io.quorate.modules.BuiltInQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.Tally;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.DecisionRules;
@@ -39,31 +39,31 @@ class WeightingTest {
         return new DecisionRules(listed(ids), quorum, weighting, BallotRule.withoutDeadline());
     }
 
-    private static LedgerTestChain chain(long alice, long bob, long granted) {
-        LedgerTerms limits = new LedgerTerms(
+    private static BuiltInTestChain chain(long alice, long bob, long granted) {
+        BuiltInSettings limits = new BuiltInSettings(
                 1_000,
                 1_000,
                 1 << 20,
                 Duration.ZERO,
                 List.of(
-                        new LedgerTerms.Weight(LedgerTestChain.keyOf("anna/i"), granted),
-                        new LedgerTerms.Weight(LedgerTestChain.keyOf("ben/i"), 1)));
-        LedgerTestChain chain = new LedgerTestChain(limits, alice, bob, 1);
+                        new BuiltInSettings.Weight(BuiltInTestChain.keyOf("anna/i"), granted),
+                        new BuiltInSettings.Weight(BuiltInTestChain.keyOf("ben/i"), 1)));
+        BuiltInTestChain chain = new BuiltInTestChain(limits, alice, bob, 1);
         chain.register("alice/i", "bob/i", "anna/i", "ben/i");
         return chain;
     }
 
-    private static Status vote(LedgerTestChain chain, String instance, String value) {
+    private static Status vote(BuiltInTestChain chain, String instance, String value) {
         return ((QuorumResult.Voted) chain.cast(new CastVote(instance, "ben/t", value, Optional.empty()))).status();
     }
 
-    private static DecisionView view(LedgerTestChain chain) {
+    private static DecisionView view(BuiltInTestChain chain) {
         return chain.decision("ben/t").orElseThrow();
     }
 
     @Test
     void theWeightIsTheStakeOrTheWeightFromGenesis() {
-        LedgerTestChain chain = chain(30, 20, 7);
+        BuiltInTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
                 new OpenDecision(
@@ -80,7 +80,7 @@ class WeightingTest {
 
     @Test
     void weightGrantedInGenesisIsAlsoUsedAsTheEffectiveWeight() {
-        LedgerTestChain chain = chain(30, 20, 7);
+        BuiltInTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
                 new OpenDecision(
@@ -97,7 +97,7 @@ class WeightingTest {
 
     @Test
     void theValueWithTheMostWeightWinsAPlurality() {
-        LedgerTestChain chain = chain(30, 20, 7);
+        BuiltInTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
                 new OpenDecision(
@@ -112,7 +112,7 @@ class WeightingTest {
 
     @Test
     void aSupermajorityCountsWeightNotInstances() {
-        LedgerTestChain chain = chain(30, 20, 7);
+        BuiltInTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
                 new OpenDecision(
@@ -128,12 +128,12 @@ class WeightingTest {
 
     @Test
     void oneHeavyVoteCanDecideOrBlockASupermajority() {
-        LedgerTestChain chain = chain(40, 20, 1);
+        BuiltInTestChain chain = chain(40, 20, 1);
         chain.succeed(
                 BEN, new OpenDecision("ben/t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i")));
         assertThat(vote(chain, "alice/i", "x")).as("40 of 60 is two thirds").isEqualTo(Status.DECIDED);
 
-        LedgerTestChain other = chain(39, 20, 1);
+        BuiltInTestChain other = chain(39, 20, 1);
         other.succeed(
                 BEN, new OpenDecision("ben/t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i")));
         assertThat(vote(other, "alice/i", "x")).as("39 of 59 is not").isEqualTo(Status.OPEN);
@@ -143,7 +143,7 @@ class WeightingTest {
     /** Of values that tie by weight, the one that reached that weight first. */
     @Test
     void tiesGoToTheValueThatReachedTheWeightFirst() {
-        LedgerTestChain chain = chain(5, 2, 3);
+        BuiltInTestChain chain = chain(5, 2, 3);
         chain.succeed(
                 BEN,
                 new OpenDecision(
@@ -158,7 +158,7 @@ class WeightingTest {
 
     @Test
     void aMajorityCountsWeightNotInstances() {
-        LedgerTestChain chain = chain(28, 20, 7);
+        BuiltInTestChain chain = chain(28, 20, 7);
         chain.succeed(
                 BEN,
                 new OpenDecision(
@@ -174,7 +174,7 @@ class WeightingTest {
     @ParameterizedTest
     @EnumSource(names = {"STAKE", "EFFECTIVE"})
     void anElectorWithoutWeightIsListedWithWeightZero(Weighting weighting) {
-        LedgerTestChain chain = chainWithWeightless();
+        BuiltInTestChain chain = chainWithWeightless();
 
         chain.succeed(
                 BEN, new OpenDecision("ben/t", rules(QuorumKind.MAJORITY, weighting, "alice/i", "ben/n1", "ben/n2")));
@@ -197,7 +197,7 @@ class WeightingTest {
     @ParameterizedTest
     @EnumSource(names = {"PLURALITY", "MAJORITY", "SUPERMAJORITY"})
     void votesWithoutWeightAreRecordedButDecideNothing(QuorumKind quorum) {
-        LedgerTestChain chain = chainWithWeightless();
+        BuiltInTestChain chain = chainWithWeightless();
         chain.succeed(
                 BEN,
                 new OpenDecision("ben/t", rules(quorum, Weighting.STAKE, "alice/i", "ben/n1", "ben/n2", "ben/n3")));
@@ -214,7 +214,7 @@ class WeightingTest {
     @ParameterizedTest
     @EnumSource(names = {"PLURALITY", "MAJORITY", "SUPERMAJORITY"})
     void electorsWithoutWeightCannotBlockAResultByAbstaining(QuorumKind quorum) {
-        LedgerTestChain chain = chainWithWeightless();
+        BuiltInTestChain chain = chainWithWeightless();
         chain.succeed(
                 BEN,
                 new OpenDecision(
@@ -225,8 +225,8 @@ class WeightingTest {
     }
 
     /** Alice weighs 5 and Bob 2. The instances n1, n2 and n3 have no weight. */
-    private static LedgerTestChain chainWithWeightless() {
-        LedgerTestChain chain = chain(5, 2, 3);
+    private static BuiltInTestChain chainWithWeightless() {
+        BuiltInTestChain chain = chain(5, 2, 3);
         chain.register("ben/n1", "ben/n2", "ben/n3");
         return chain;
     }
@@ -234,7 +234,7 @@ class WeightingTest {
     @ParameterizedTest
     @EnumSource(names = {"STAKE", "EFFECTIVE"})
     void aListThatCountsAStakeTwiceIsRefused(Weighting weighting) {
-        LedgerTestChain chain = chain(5, 2, 3);
+        BuiltInTestChain chain = chain(5, 2, 3);
         chain.register("alice/twin");
 
         assertThat(chain.fail(
@@ -248,14 +248,14 @@ class WeightingTest {
 
     @Test
     void weightsAreReadWhenTheDecisionOpens() {
-        LedgerTestChain chain = chain(1_000, 1_000, 1);
+        BuiltInTestChain chain = chain(1_000, 1_000, 1);
         chain.succeed(
                 BEN, new OpenDecision("ben/before", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i")));
         chain.succeed(
                 BEN,
                 new OpenDecision("ben/ready", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
 
-        chain.accuse(chain.equivocation("bob", new Epoch(1), 7));
+        chain.submitEvidence(chain.equivocation("bob", new Epoch(1), 7));
         chain.succeed(
                 BEN, new OpenDecision("ben/after", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i")));
         chain.succeed(
@@ -272,7 +272,7 @@ class WeightingTest {
 
     @Test
     void theEffectiveWeightIsStakeTimesReputationTimesAge() {
-        LedgerTestChain chain = chain(1_000, 1_000, 1);
+        BuiltInTestChain chain = chain(1_000, 1_000, 1);
         for (int epoch = 0; epoch < 3; epoch++) {
             chain.blocksBy("alice", 20);
             chain.endEpoch();
@@ -292,12 +292,12 @@ class WeightingTest {
 
     @Test
     void theEffectiveWeightIsConstantWithinAnEpoch() {
-        LedgerTestChain chain = chain(1_000, 1_000, 1);
+        BuiltInTestChain chain = chain(1_000, 1_000, 1);
         chain.approve(chain.propose(MemberChain.setStake("alice", 1_500)), "alice", "bob");
         chain.succeed(BEN, new OpenDecision("ben/stake", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice/i")));
         chain.succeed(BEN, new OpenDecision("ben/now", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "alice/i")));
         chain.succeed(
-                LedgerTestChain.operator("alice"),
+                BuiltInTestChain.operator("alice"),
                 MemberChain.rotation("alice", MemberChain.votes("alice"), MemberChain.votes("a2")));
         chain.succeed(
                 BEN, new OpenDecision("ben/rotating", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i")));
@@ -313,7 +313,7 @@ class WeightingTest {
         assertThat(weights(chain, "ben/later")).containsExactly(weight);
     }
 
-    private static List<Long> weights(LedgerTestChain chain, String topic) {
+    private static List<Long> weights(BuiltInTestChain chain, String topic) {
         return chain.decision(topic).orElseThrow().electors().stream()
                 .map(Elector::weight)
                 .toList();
@@ -324,7 +324,7 @@ class WeightingTest {
     @Test
     void theLargestAndTheSmallestWeightsAddUpExactly() {
         long huge = VotingPower.LIMIT - 3;
-        LedgerTestChain chain = chain(huge, 2, (1L << 60) - 1);
+        BuiltInTestChain chain = chain(huge, 2, (1L << 60) - 1);
         chain.succeed(
                 BEN,
                 new OpenDecision(
@@ -341,7 +341,7 @@ class WeightingTest {
 
     @Test
     void aThousandMaximumWeightsAreRefusedWithoutOverflow() {
-        LedgerTestChain chain = chain(VotingPower.LIMIT - 2, 1, 1);
+        BuiltInTestChain chain = chain(VotingPower.LIMIT - 2, 1, 1);
         List<String> ids = Stream.iterate(0, i -> i + 1)
                 .limit(1_000)
                 .map(i -> "alice/i" + i)
@@ -362,18 +362,18 @@ class WeightingTest {
     @ParameterizedTest
     @ValueSource(longs = {0, -1, (1L << 60) + 1, Long.MAX_VALUE})
     void weightsInGenesisAreLimited(long weight) {
-        assertThatIllegalArgumentException().isThrownBy(() -> new LedgerTestChain(granting(weight)));
-        assertThatIllegalArgumentException().isThrownBy(() -> new LedgerTestChain(granting(1L << 60, 1)));
+        assertThatIllegalArgumentException().isThrownBy(() -> new BuiltInTestChain(granting(weight)));
+        assertThatIllegalArgumentException().isThrownBy(() -> new BuiltInTestChain(granting(1L << 60, 1)));
     }
 
-    private static LedgerTerms granting(long... weights) {
-        return new LedgerTerms(
+    private static BuiltInSettings granting(long... weights) {
+        return new BuiltInSettings(
                 1,
                 1,
                 1,
                 Duration.ZERO,
                 Arrays.stream(weights)
-                        .mapToObj(weight -> new LedgerTerms.Weight(ANNA, weight))
+                        .mapToObj(weight -> new BuiltInSettings.Weight(ANNA, weight))
                         .toList());
     }
 }

@@ -23,7 +23,7 @@ class WorkLimitTest {
     /** Work decides validity, so another sum here is another protocol, unless only the upkeep has changed. */
     @Test
     void theWorkOfBlocksStaysTheSame() {
-        LedgerTestChain chain = RandomChain.fresh();
+        BuiltInTestChain chain = RandomChain.fresh();
         long work = 0;
         for (RandomChain.Step step : RandomChain.steps(1, 120)) {
             work += ((Execution) chain.tryBlock(step.time(), step.transactions())).work();
@@ -34,7 +34,7 @@ class WorkLimitTest {
 
     @Test
     void aTransactionOverItsLimitFailsWholeAndCostsItsLimit() {
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        BuiltInTestChain chain = BuiltInTestChain.fresh();
         chain.register("anna/a", "anna/b");
         Operation[] deciding = new Operation[Transaction.MAX_OPERATIONS];
         for (int i = 0; i < deciding.length; i++) {
@@ -52,6 +52,6 @@ class WorkLimitTest {
                         .isEqualTo(ChainFailures.WORK_LIMIT_EXCEEDED.code()));
         assertThat(chain.decision("anna/t0").orElseThrow().voteCount()).isOne();
         assertThat(chain.events(QuorumEvents.DECISION_MADE)).isEmpty();
-        chain.succeed(LedgerTestChain.keyOf("anna/b"), Arrays.copyOf(deciding, deciding.length / 2));
+        chain.succeed(BuiltInTestChain.keyOf("anna/b"), Arrays.copyOf(deciding, deciding.length / 2));
     }
 }

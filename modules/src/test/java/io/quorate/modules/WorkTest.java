@@ -1,6 +1,6 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.module.Operation;
@@ -38,7 +38,7 @@ class WorkTest {
             Weighting.EQUAL,
             new BallotRule.Open(Optional.of(new BlockTime(Long.MAX_VALUE))));
 
-    private final LedgerTestChain chain = LedgerTestChain.fresh().register(Poll.ids("a", "b", "c", "d"));
+    private final BuiltInTestChain chain = BuiltInTestChain.fresh().register(Poll.ids("a", "b", "c", "d"));
 
     /** The number of entries that operations use, without those of an empty block and of a transaction itself. */
     private record Work(int leaves, int derived, int read) {}
@@ -60,7 +60,7 @@ class WorkTest {
             return state.get(key);
         };
         BlockContext context = chain.context(new BlockTime(chain.time().millis() + 1_000));
-        BlockTime expiry = chain.time().plus(LedgerTestChain.MINUTE);
+        BlockTime expiry = chain.time().plus(BuiltInTestChain.MINUTE);
         Execution execution = (Execution) chain.ledger()
                 .execute(
                         MerkleState.of(counting, chain.state().readTree(tree -> tree)),
@@ -103,8 +103,8 @@ class WorkTest {
                                 Weighting.EQUAL,
                                 new BallotRule.Secret(commits, new BlockTime(Long.MAX_VALUE)))));
         Bytes nonce = Bytes.of(new byte[32]);
-        CommitBallot commit =
-                new CommitBallot("anna/a", "anna/t", Commitment.of(LedgerTestChain.ID, "anna/t", "anna/a", "v", nonce));
+        CommitBallot commit = new CommitBallot(
+                "anna/a", "anna/t", Commitment.of(BuiltInTestChain.ID, "anna/t", "anna/a", "v", nonce));
         assertThat(work(commit)).isEqualTo(new Work(3, 0, 3));
 
         chain.cast(commit, new CommitBallot("anna/b", "anna/t", commit.commitment()));

@@ -48,7 +48,7 @@ class BeyondToleranceTest {
         List<Evidence> collusions = new ArrayList<>();
         RunObserver runObserver = new RunObserver() {
             @Override
-            public void accused(long now, int machine, Evidence evidence) {
+            public void evidenceFound(long now, int machine, Evidence evidence) {
                 if (evidence.misbehaviour() == Misbehaviour.COLLUSION) {
                     collusions.add(evidence);
                 }

@@ -3,7 +3,7 @@ package io.quorate.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Misbehaviour;
@@ -130,7 +130,7 @@ class ByzantineBehaviorsTest {
         TreeSet<Round> rounds = new TreeSet<>();
         RunObserver observer = new RunObserver() {
             @Override
-            public void accused(long now, int machine, Evidence evidence) {
+            public void evidenceFound(long now, int machine, Evidence evidence) {
                 assertThat(evidence.misbehaviour()).isEqualTo(Misbehaviour.INVALID_PROPOSAL);
                 rounds.add(evidence.round());
             }
@@ -156,14 +156,14 @@ class ByzantineBehaviorsTest {
 
     @Test
     void forgedEvidenceGetsNobodyPunished() {
-        int[] accusations = {0};
+        int[] evidenceCount = {0};
         RunObserver observer = new RunObserver() {
             @Override
             public void finalized(long now, int machine, Round round, Block block) {
                 block.transactions().stream()
                         .map(transaction -> transaction.operations().get(0))
-                        .filter(bytes -> Ledger.operation(bytes) instanceof SubmitEvidence)
-                        .forEach(bytes -> accusations[0]++);
+                        .filter(bytes -> BuiltInModules.operation(bytes) instanceof SubmitEvidence)
+                        .forEach(bytes -> evidenceCount[0]++);
             }
         };
         RunResult runResult = Simulation.run(scenario(4, 1, BehaviorKind.FORGE_EVIDENCE), observer);
@@ -171,7 +171,7 @@ class ByzantineBehaviorsTest {
         assertThat(runResult.accused()).isEmpty();
         assertThat(runResult.punished()).isEmpty();
         assertThat(runResult.peerFaults()).isPositive();
-        assertThat(accusations[0]).as("accusations in blocks").isPositive();
+        assertThat(evidenceCount[0]).as("evidence in blocks").isPositive();
     }
 
     @Test

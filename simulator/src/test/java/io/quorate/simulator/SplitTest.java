@@ -39,7 +39,7 @@ class SplitTest {
         }
 
         @Override
-        public void accused(long now, int machine, Evidence evidence) {
+        public void evidenceFound(long now, int machine, Evidence evidence) {
             if (views.isEmpty()) {
                 views = Optional.of(latest.view().number());
             }

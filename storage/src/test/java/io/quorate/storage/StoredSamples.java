@@ -141,7 +141,7 @@ public final class StoredSamples {
             case 1 ->
                 new Entry.Stored(
                         block(random, new Height(1 + random.nextInt(100)), new BlockId(hash("parent")), Epoch.ZERO));
-            case 3 -> new Entry.Accused(evidence(random));
+            case 3 -> new Entry.PooledEvidence(evidence(random));
             case 4 -> new Entry.Silenced(new Epoch(random.nextInt(3)));
             case 5 -> new Entry.Resumed(Round.of(random.nextInt(3), random.nextInt(100)));
             case 2 -> new Entry.Floor(Round.of(random.nextInt(3), random.nextInt(100)));

@@ -7,7 +7,7 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -73,10 +73,11 @@ final class MemoryChain {
                         new BlockLimits(1 << 20, 5_000),
                         founders)
                 .withStorageBudget(StorageBudget.UNLIMITED)
-                .withModules(
-                        Stream.concat(Ledger.SPECS.stream(), Stream.of(spec)).toList());
+                .withModules(Stream.concat(BuiltInModules.SPECS.stream(), Stream.of(spec))
+                        .toList());
         this.validators = genesis.validators();
-        install(Stream.concat(Ledger.MODULES.stream(), Stream.of(module)).toList());
+        install(Stream.concat(BuiltInModules.MODULES.stream(), Stream.of(module))
+                .toList());
         commit(height, () -> chain.genesis(genesis));
     }
 

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.StateReader;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.simulator.Simulation;
@@ -103,7 +103,7 @@ public final class ModuleCluster {
         SortedMap<String, Long> outcomes = new TreeMap<>();
         Recording recording = new Recording();
         List<ModuleSpec> specs =
-                Stream.concat(Ledger.SPECS.stream(), Stream.of(spec)).toList();
+                Stream.concat(BuiltInModules.SPECS.stream(), Stream.of(spec)).toList();
         RunResult result = Simulation.run(
                 scenario(seed),
                 List.of(recording),

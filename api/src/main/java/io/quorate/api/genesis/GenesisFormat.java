@@ -8,7 +8,7 @@ import io.quorate.api.text.Durations;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
@@ -78,6 +78,6 @@ public final class GenesisFormat {
 
     /** The schemas of the modules that a genesis names. They need no jar. */
     public static ModuleSchemas schemas(Genesis genesis) {
-        return Ledger.SCHEMAS.forGenesis(genesis);
+        return BuiltInModules.SCHEMAS.forGenesis(genesis);
     }
 }

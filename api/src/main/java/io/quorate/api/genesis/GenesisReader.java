@@ -24,7 +24,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockLimits;
@@ -122,8 +122,8 @@ final class GenesisReader {
                         .map(entries -> each(
                                 "modules",
                                 entries,
-                                (path, entry) -> value(path, Ledger.SPECS.get(0), () -> module(path, entry))))
-                        .orElse(Ledger.SPECS),
+                                (path, entry) -> value(path, BuiltInModules.SPECS.get(0), () -> module(path, entry))))
+                        .orElse(BuiltInModules.SPECS),
                 json.storageBudget()
                         .map(budget -> new StorageBudget(
                                 budget.bytes(),
@@ -145,7 +145,7 @@ final class GenesisReader {
             throw new IllegalArgumentException(
                     range.name() + ": must be between " + range.min() + " and " + range.max());
         });
-        if (!genesis.modules().containsAll(Ledger.SPECS)) {
+        if (!genesis.modules().containsAll(BuiltInModules.SPECS)) {
             // The built-in modules check their settings.
             LoadedChain.of(genesis.withModules(genesis.modules().stream()
                     .filter(spec -> spec.jar().isEmpty())
@@ -234,7 +234,7 @@ final class GenesisReader {
         Optional<ModuleSpec.Jar> jar = entry.jar()
                 .map(named -> new ModuleSpec.Jar(
                         named.sha256(), ByteString.copyFrom(named.schema().toBytes())));
-        Optional<ModuleSchema<?, ?, ?, ?>> builtIn = Ledger.SCHEMAS.find(name);
+        Optional<ModuleSchema<?, ?, ?, ?>> builtIn = BuiltInModules.SCHEMAS.find(name);
         require(jar.isEmpty() || builtIn.isEmpty(), quoted(name) + " is the name of a built-in module: choose another");
         ModuleSchema<?, ?, ?, ?> schema = builtIn.or(() -> jar.map(named -> SchemaCodec.decode(named.schema())))
                 .orElseThrow(() -> new IllegalArgumentException(

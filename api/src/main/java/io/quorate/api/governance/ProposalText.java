@@ -19,7 +19,7 @@ import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.SetParameters;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public final class ProposalText {
             case SET_PARAMETERS ->
                 action.getSetParameters().getSettingsList().stream()
                         .map(each -> each.getModule() + ": "
-                                + settings(Ledger.SCHEMAS.find(each.getModule()), each.getSettings()));
+                                + settings(BuiltInModules.SCHEMAS.find(each.getModule()), each.getSettings()));
             case SCHEDULE_UPGRADE ->
                 Stream.concat(
                         Stream.of("protocol version "

@@ -34,7 +34,9 @@ public final class MemberAnswers {
             long nextSequence,
 
             @Doc("its stake") VotingPower stake,
-            @Doc("the power that its approval has now") VotingPower power,
+
+            @Doc("the power that its approval of a proposal has now")
+            VotingPower power,
 
             @Doc("the status of its validator, if it has stake or ever had")
             Optional<String> validator,

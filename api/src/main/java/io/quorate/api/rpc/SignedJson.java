@@ -3,7 +3,7 @@ package io.quorate.api.rpc;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.LedgerQueries.SignedView;
+import io.quorate.modules.BuiltInQueries.SignedView;
 import io.quorate.modules.approvals.Request;
 import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.protocol.types.BlockTime;
@@ -65,7 +65,7 @@ public record SignedJson(
 
     /** The withdrawal of a vote. */
     public record WithdrawalJson(
-            @Doc("who withdrew it: the voter, an operator of its member, or the revocation of its key as stolen")
+            @Doc("who withdrew it: the voter, an operator key of its member, or the revocation of its key as stolen")
             SignedBallot.Cause cause,
 
             @Doc("the time of the block that withdrew it") BlockTime timeMillis,

@@ -224,7 +224,7 @@ class ModuleIsolationTest {
             strings = {
                 "com.fasterxml.jackson.databind.ObjectMapper",
                 "io.quorate.chain.Chain",
-                "io.quorate.modules.Ledger",
+                "io.quorate.modules.BuiltInModules",
                 "io.quorate.protocol.types.Genesis",
                 "io.quorate.api.module.ModuleJar"
             })

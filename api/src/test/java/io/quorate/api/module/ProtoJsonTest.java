@@ -14,7 +14,7 @@ import io.quorate.api.json.Json;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Result;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvModule;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.modules.values.KvResult;
@@ -62,16 +62,16 @@ class ProtoJsonTest {
 
     @Test
     void aResultIsDecodedWithTheSchemaOfItsModule() {
-        assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, new KvResult.Put("k", false).encode()))
+        assertThat(ProtoJson.ofResult(BuiltInModules.SCHEMAS, new KvResult.Put("k", false).encode()))
                 .isEqualTo(read("{'replaced':'k'}"));
     }
 
     @Test
     void valuesWithoutAJsonFormAreShownInHexadecimal() {
         assertThat(ProtoJson.of(Any.newBuilder().setTypeUrl("a/b").build())).isEqualTo(read("'0a03612f62'"));
-        assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, new byte[] {-1})).isEqualTo(read("'ff'"));
+        assertThat(ProtoJson.ofResult(BuiltInModules.SCHEMAS, new byte[] {-1})).isEqualTo(read("'ff'"));
         assertThat(ProtoJson.ofResult(
-                        Ledger.SCHEMAS,
+                        BuiltInModules.SCHEMAS,
                         Result.of("x", Empty.getDefaultInstance()).encode()))
                 .isEqualTo(read("'0a0178'"));
     }

@@ -7,7 +7,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.quorum.QuorumModule;
 import io.quorate.modules.values.KvModule;
@@ -189,7 +189,7 @@ public final class StateBenchmark implements Runnable {
         Chain(Genesis genesis, BlockStore store) {
             SignatureScheme ed25519 = SignatureSchemes.ed25519();
             this.genesis = genesis;
-            this.ledger = Ledger.chain(genesis, ed25519, ed25519);
+            this.ledger = BuiltInModules.chain(genesis, ed25519, ed25519);
             this.store = store;
             Commit first = GenesisBlock.of(genesis, ledger);
             store.commit(first);

@@ -21,7 +21,7 @@ final class ParameterRules {
     static Parameters changed(StakingContext context, GovernanceProto.Parameters changes) {
         Parameters next = Configuration.merge(
                 new Configuration(context.rules().genesis(), context.state()).nextParameters(), changes);
-        next.outOfRange(context.rules().verifier().maxAccusationBytes()).ifPresent(range -> {
+        next.outOfRange(context.rules().verifier().maxEvidenceBytes()).ifPresent(range -> {
             throw GovernanceFailures.OUT_OF_RANGE.reject(range.name(), range.min(), range.max());
         });
         return next;

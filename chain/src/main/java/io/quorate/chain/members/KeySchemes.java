@@ -9,7 +9,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 /**
  * Verifies signatures of members' keys. Thread-safe.
  *
- * @param votes the scheme of consensus keys, and of long keys of owners, operators and instances
+ * @param votes the scheme of consensus keys, and of long owner, operator and instance keys
  * @param transactions the scheme of all other keys (Ed25519)
  */
 public record KeySchemes(SignatureScheme votes, SignatureScheme transactions) {

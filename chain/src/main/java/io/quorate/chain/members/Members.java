@@ -24,7 +24,7 @@ import java.util.Optional;
 public final class Members {
     public static final String MODULE = "members";
 
-    /** Maximum number of members, including expelled ones. The approvals of all of them fit into one entry. */
+    /** Maximum number of members, including expelled ones. All their approvals of a proposal fit into one entry. */
     public static final int MAX_MEMBERS = 1_024;
 
     public static final Table<Member> MEMBERS = Table.sorted(MODULE, "members", Member.getDefaultInstance());

@@ -21,8 +21,8 @@ public final class MemberStake {
     private MemberStake() {}
 
     /**
-     * The power that a member's approval has in a validator set. That of a jailed validator is 0, unless it was kept as
-     * the last one.
+     * The power that a member's approval of a proposal has in a validator set. That of a jailed validator is 0, unless
+     * it was kept as the last one.
      */
     public static long power(ReadableState state, ValidatorSet set, Member member) {
         return account(state, member)

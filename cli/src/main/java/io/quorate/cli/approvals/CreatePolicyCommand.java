@@ -1,6 +1,6 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.rpc.LedgerAnswers.Instance;
+import io.quorate.api.rpc.BuiltInAnswers.Instance;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.rpc.NodeOptions;

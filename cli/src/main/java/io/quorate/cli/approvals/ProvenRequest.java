@@ -1,8 +1,8 @@
 package io.quorate.cli.approvals;
 
 import io.quorate.api.rpc.DecisionJson;
-import io.quorate.modules.LedgerQueries.DecisionView;
-import io.quorate.modules.LedgerQueries.SignedView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.SignedView;
 import io.quorate.modules.approvals.Request;
 import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.protocol.types.BlockHeader;

@@ -2,9 +2,9 @@ package io.quorate.cli.approvals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.LedgerAnswers.Instance;
-import io.quorate.api.rpc.LedgerAnswers.Instances;
-import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.rpc.BuiltInAnswers.Instance;
+import io.quorate.api.rpc.BuiltInAnswers.Instances;
+import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.RpcClient;

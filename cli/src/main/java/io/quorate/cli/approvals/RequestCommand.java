@@ -2,10 +2,10 @@ package io.quorate.cli.approvals;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers.Instance;
+import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers.Instance;
-import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.api.rpc.RequestJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.decisions.DecisionOpening;

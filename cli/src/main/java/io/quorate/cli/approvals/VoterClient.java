@@ -2,7 +2,7 @@ package io.quorate.cli.approvals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
@@ -13,7 +13,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;

@@ -2,6 +2,8 @@ package io.quorate.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers.State;
+import io.quorate.api.rpc.BuiltInAnswers.Totals;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
 import io.quorate.api.rpc.ChainAnswers.Certificates;
 import io.quorate.api.rpc.ChainAnswers.FirstBlock;
@@ -11,8 +13,6 @@ import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Faults;
 import io.quorate.api.rpc.ConsensusAnswers.Penalty;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers.State;
-import io.quorate.api.rpc.LedgerAnswers.Totals;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.AccessException;
 import io.quorate.client.Consistency;

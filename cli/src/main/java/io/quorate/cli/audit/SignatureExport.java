@@ -3,7 +3,7 @@ package io.quorate.cli.audit;
 import io.quorate.client.Approver;
 import io.quorate.client.JudgedVote;
 import io.quorate.client.Policy;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;

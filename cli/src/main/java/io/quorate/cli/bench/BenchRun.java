@@ -2,7 +2,7 @@ package io.quorate.cli.bench;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.quorate.api.rpc.LedgerAnswers.Identity;
+import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.cli.bench.ChainProbe.Found;
 import io.quorate.cli.rpc.RpcClient;

@@ -2,9 +2,9 @@ package io.quorate.cli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers.Identity;
+import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.ChainAnswers.Head;
-import io.quorate.api.rpc.LedgerAnswers.Identity;
-import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.cli.bench.HttpPool.Reply;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.BlockTime;

@@ -1,7 +1,7 @@
 package io.quorate.cli.decisions;
 
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;

@@ -1,8 +1,8 @@
 package io.quorate.cli.decisions;
 
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.DecisionJson.RulesJson;
-import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;

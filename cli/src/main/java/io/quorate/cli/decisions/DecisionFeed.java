@@ -1,8 +1,8 @@
 package io.quorate.cli.decisions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.rpc.LedgerAnswers.DecisionList;
-import io.quorate.api.rpc.LedgerAnswers.ListedDecision;
+import io.quorate.api.rpc.BuiltInAnswers.DecisionList;
+import io.quorate.api.rpc.BuiltInAnswers.ListedDecision;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.RpcErrorException;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.quorate.cli.decisions;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.RequestJson;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.transactions.SigningClient;

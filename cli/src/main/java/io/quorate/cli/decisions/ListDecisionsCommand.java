@@ -2,9 +2,9 @@ package io.quorate.cli.decisions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers;
+import io.quorate.api.rpc.BuiltInAnswers.ListedDecision;
 import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.rpc.LedgerAnswers;
-import io.quorate.api.rpc.LedgerAnswers.ListedDecision;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.NodeOptions;
@@ -163,8 +163,8 @@ final class ListDecisionsCommand implements Callable<Integer> {
     private String caller(RpcClient client) throws InterruptedException {
         if (instance.isPresent()) {
             // An instance that does not exist would never have anything waiting, so a misspelt name must fail.
-            LedgerAnswers.State state = client.call(
-                    "system.get_state", Json.object().put("instanceId", instance.get()), LedgerAnswers.State.class);
+            BuiltInAnswers.State state = client.call(
+                    "system.get_state", Json.object().put("instanceId", instance.get()), BuiltInAnswers.State.class);
             return RpcClient.required(state.instance()).instanceId();
         }
         return CallerNamespace.ofNode(client)

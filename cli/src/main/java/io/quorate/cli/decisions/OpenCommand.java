@@ -1,6 +1,6 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;

@@ -1,8 +1,8 @@
 package io.quorate.cli.decisions;
 
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.ClientCommand;

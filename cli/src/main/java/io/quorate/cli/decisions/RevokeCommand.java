@@ -2,7 +2,7 @@ package io.quorate.cli.decisions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.LedgerAnswers.Revoked;
+import io.quorate.api.rpc.BuiltInAnswers.Revoked;
 import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.options.SshKeyFiles;

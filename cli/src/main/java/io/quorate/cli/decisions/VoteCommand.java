@@ -2,10 +2,10 @@ package io.quorate.cli.decisions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers;
+import io.quorate.api.rpc.BuiltInAnswers.Voted;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers;
-import io.quorate.api.rpc.LedgerAnswers.Voted;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
@@ -100,7 +100,7 @@ public final class VoteCommand extends ClientCommand<Voted> {
 
     private boolean isSigned(QuorateClient node) throws InterruptedException {
         try {
-            return node.call("system.get_state", Json.object().put("decision", decision), LedgerAnswers.State.class)
+            return node.call("system.get_state", Json.object().put("decision", decision), BuiltInAnswers.State.class)
                     .decision()
                     .flatMap(DecisionJson::signed)
                     .isPresent();

@@ -181,7 +181,7 @@ public final class KeyCommand {
         }
     }
 
-    /** The chain knows operators and instances by the addresses of their keys. */
+    /** The chain knows operator and instance keys by their addresses. */
     private static PublicKey onChain(KeyPurpose purpose, PublicKey key) {
         return purpose == KeyPurpose.CONSENSUS ? key : key.address();
     }

@@ -11,7 +11,7 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.file.TextFile;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
@@ -59,8 +59,8 @@ public final class NewModuleOptions {
     /** The entries of genesis. */
     public List<ModuleSpec> specs() {
         List<ModuleSpec> specs = new ArrayList<>();
-        Ledger.SPECS.forEach(spec ->
-                specs.add(withSettings(spec, Ledger.SCHEMAS.find(spec.name()).orElseThrow())));
+        BuiltInModules.SPECS.forEach(spec -> specs.add(
+                withSettings(spec, BuiltInModules.SCHEMAS.find(spec.name()).orElseThrow())));
         for (ModuleJar jar : jars()) {
             for (ChainModule<?, ?, ?, ?> module : OperatorException.check("", jar::load)) {
                 String name = module.schema().name();

@@ -5,7 +5,7 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.client.ProvenDecision;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;

@@ -2,11 +2,11 @@ package io.quorate.cli.status;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrades;
-import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;

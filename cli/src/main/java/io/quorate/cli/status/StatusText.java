@@ -2,13 +2,13 @@ package io.quorate.cli.status;
 
 import io.quorate.api.governance.UpgradeText;
 import io.quorate.api.json.Doc;
+import io.quorate.api.rpc.BuiltInAnswers.Totals;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
-import io.quorate.api.rpc.LedgerAnswers.Totals;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.version.BuildInfo;

@@ -10,7 +10,7 @@ import io.quorate.client.Approver;
 import io.quorate.client.Expectation;
 import io.quorate.client.JudgedVote;
 import io.quorate.client.Policy;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.approvals.Request;
 import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.decisions.SignedBallot;

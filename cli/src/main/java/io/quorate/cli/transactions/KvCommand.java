@@ -1,8 +1,8 @@
 package io.quorate.cli.transactions;
 
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.LedgerAnswers.Value;
-import io.quorate.api.rpc.LedgerAnswers.Written;
+import io.quorate.api.rpc.BuiltInAnswers.Value;
+import io.quorate.api.rpc.BuiltInAnswers.Written;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;

@@ -5,10 +5,10 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ResultJson;
 import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.BuiltInAnswers.Changed;
+import io.quorate.api.rpc.BuiltInAnswers.Identity;
+import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.rpc.LedgerAnswers.Changed;
-import io.quorate.api.rpc.LedgerAnswers.Identity;
-import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.governance.Configuration;
@@ -31,7 +31,7 @@ import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
@@ -177,7 +177,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
         /** Decodes a result; empty if this version does not know its type. */
         static Optional<Result> read(byte[] bytes) {
             try {
-                return Optional.of(Ledger.result(bytes));
+                return Optional.of(BuiltInModules.result(bytes));
             } catch (IllegalArgumentException e) {
                 return Optional.empty();
             }
@@ -190,7 +190,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
      * @throws OperatorException if the transaction fails or is not final in time
      */
     public Done perform(Operation... operations) throws InterruptedException {
-        return perform(Ledger.SCHEMAS, operations);
+        return perform(BuiltInModules.SCHEMAS, operations);
     }
 
     /**
@@ -204,7 +204,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
         ReceiptTrust trust = verifier.get();
         List<ModuleSpec> founding = trust.genesis().modules();
         // No upgrade replaces a built-in module by a jar, so these need no receipt.
-        ModuleSchemas builtIn = Ledger.SCHEMAS.forModules(
+        ModuleSchemas builtIn = BuiltInModules.SCHEMAS.forModules(
                 founding.stream().filter(spec -> spec.jar().isEmpty()).toList());
         List<GovernanceProto.Module> changed = new ArrayList<>();
         for (String module : modules) {
@@ -213,7 +213,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
                         .ifPresent(changed::add);
             }
         }
-        return Ledger.SCHEMAS.forModules(Configuration.merge(founding, changed));
+        return BuiltInModules.SCHEMAS.forModules(Configuration.merge(founding, changed));
     }
 
     /** Like {@link #perform(Operation...)}, for operations of any of these modules. */

@@ -35,7 +35,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate validator}: shows the validators, and submits an operator's requests to join, leave or unjail. */
+/** {@code quorate validator}: shows the validators, and submits a validator's requests to join, leave or unjail. */
 @Command(
         name = "validator",
         header = "Manage the validator set: status, join, leave and unjail.",

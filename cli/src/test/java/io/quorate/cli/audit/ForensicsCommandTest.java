@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ConsensusAnswers;
-import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.slashing.SubmitEvidence;
@@ -234,7 +234,7 @@ class ForensicsCommandTest {
     }
 
     @Test
-    void identicalChainsYieldNoAccusation() {
+    void identicalChainsYieldNoEvidence() {
         Certificate final1 = certificate(finalize(1), DevelopmentKeys.ALICE, DevelopmentKeys.BOB);
         CommandResult commandResult =
                 CommandResult.of("forensics", "--chain", "local", node("alice", 1, final1), node("bob", 1, final1));
@@ -365,7 +365,7 @@ class ForensicsCommandTest {
             JsonNode complete = PartialAnswers.complete(
                     new JsonMapper().readTree(result),
                     switch (method) {
-                        case "system.get_state" -> LedgerAnswers.State.class;
+                        case "system.get_state" -> BuiltInAnswers.State.class;
                         case "consensus.state" -> ConsensusAnswers.ConsensusReport.class;
                         case "consensus.evidence" -> ConsensusAnswers.Faults.class;
                         case "consensus.certificates" -> ChainAnswers.Certificates.class;
@@ -438,7 +438,7 @@ class ForensicsCommandTest {
      * on.
      */
     @Test
-    void forgedValidatorSetYieldsNoAccusation() throws Exception {
+    void forgedValidatorSetYieldsNoEvidence() throws Exception {
         Signer outsider = SignatureSchemes.ed25519().signer(new byte[32]);
         ValidatorSet invented =
                 ValidatorSet.of(List.of(new Validator(outsider.publicKey(), new VotingPower(100), 100)));

@@ -7,7 +7,7 @@ import io.quorate.cli.bench.BenchWorkload.Shape;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvOperation.PutValue;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -67,7 +67,7 @@ class BenchWorkloadTest {
             String own = "acme/" + transaction.sender().toHex() + "/";
             assertThat(transaction.operations()).hasSize(10);
             for (byte[] bytes : transaction.operations()) {
-                PutValue put = (PutValue) Ledger.operation(bytes);
+                PutValue put = (PutValue) BuiltInModules.operation(bytes);
                 assertThat(put.key()).startsWith(own);
                 assertThat(put.value().length()).isEqualTo(8);
                 keys.add(put.key());

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.LedgerAnswers;
+import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.cli.rpc.RpcClient;
@@ -80,7 +80,7 @@ class DecisionWaitTest {
 
     private static String answerWith(ObjectNode decision) {
         return "{\"result\":"
-                + PartialAnswers.complete(Json.object().set("decision", decision), LedgerAnswers.State.class) + "}";
+                + PartialAnswers.complete(Json.object().set("decision", decision), BuiltInAnswers.State.class) + "}";
     }
 
     private DecisionWait.Outcome await(Duration limit) throws InterruptedException {

@@ -9,7 +9,7 @@ public enum KeyPurpose {
     NODE,
     /** Signs a validator's votes. */
     CONSENSUS,
-    /** Signs the transactions of a node and its operator, such as the requests of a validator about itself. */
+    /** Signs the transactions that a node sends for its member, such as the requests of a validator about itself. */
     OPERATOR,
     /** Signs an instance's transactions. */
     INSTANCE,

@@ -24,7 +24,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshPublicKey;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.approvals.Request;
 import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
@@ -87,8 +87,8 @@ final class ExecutionTarget implements FuzzTarget {
     private final Request request =
             new Request("d", "https://l", List.of(new RequestSubject("s", Hash.ZERO)), Optional.of(expiry));
     private final List<Throwable> moduleErrors = new ArrayList<>();
-    private final Chain chain =
-            new Chain(genesis, Ledger.MODULES, SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
+    private final Chain chain = new Chain(
+            genesis, BuiltInModules.MODULES, SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
     private final MemoryState state = new MemoryState();
 
     ExecutionTarget() {
@@ -189,11 +189,11 @@ final class ExecutionTarget implements FuzzTarget {
             seeds.add(HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)));
         }
         for (byte[] evidence : GoldenSeeds.of("evidence-*")) {
-            seeds.add(chain.accusation(StoredForms.evidence(evidence)));
+            seeds.add(chain.evidenceOperation(StoredForms.evidence(evidence)));
         }
         Subject finalize = Subject.finalize(
                 Round.of(1, 1), View.ZERO, new BlockId(genesis.validators().hash()));
-        seeds.add(chain.accusation(Evidence.of(voteOfBob(Subject.nullify(finalize.round())), voteOfBob(finalize))
+        seeds.add(chain.evidenceOperation(Evidence.of(voteOfBob(Subject.nullify(finalize.round())), voteOfBob(finalize))
                 .orElseThrow()));
         seeds.add(KeyPossession.registerInstance(
                         "alice/ci", DevelopmentKeys.EVE.operator().signer(), OWNER.publicKey(), List.of())
@@ -251,7 +251,7 @@ final class ExecutionTarget implements FuzzTarget {
     public boolean accepts(byte[] input) {
         moduleErrors.clear();
         ByteString bytes = ByteString.copyFrom(input);
-        for (ModuleSpec module : Ledger.SPECS) {
+        for (ModuleSpec module : BuiltInModules.SPECS) {
             chain.query(state, new Height(2), genesis.time(), module.name(), bytes);
         }
         Optional<OwnerRequest> request = decoded(() -> OwnerRequests.decode(bytes));

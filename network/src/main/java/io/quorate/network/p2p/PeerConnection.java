@@ -239,7 +239,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         return !closing && channel.isActive() && silence().compareTo(keepAlive.plusSeconds(1)) < 0;
     }
 
-    /** ConnectionRefusal for a second connection with this node key. */
+    /** The refusal of a second connection with this node key. */
     ConnectionRefusal nodeKeyInUse() {
         return ConnectionRefusal.of(ConnectionRefusal.Cause.NODE_KEY_IN_USE, "The connected one is at " + address);
     }

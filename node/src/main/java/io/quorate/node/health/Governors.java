@@ -11,7 +11,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** The members whose approval counts in a validator set, and the power that a quorum of the whole set needs. */
+/**
+ * The members whose approval of a proposal counts in a validator set, and the power that a quorum of the whole set
+ * needs.
+ */
 public record Governors(List<Voter> voters, VotingPower quorum) {
     public static Governors of(ReadableState state, ValidatorSet set) {
         return new Governors(

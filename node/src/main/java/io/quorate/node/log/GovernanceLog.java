@@ -54,7 +54,7 @@ final class GovernanceLog {
         return template.isPresent();
     }
 
-    /** An operator registers instances by the thousand. */
+    /** An operator key registers instances by the thousand. */
     private static Level level(Event event) {
         return event.name().equals("members.key.added") && event.fields().containsKey("instance")
                 ? Level.DEBUG

@@ -134,7 +134,7 @@ public final class LogObserver implements Observer {
     }
 
     @Override
-    public void accused(Evidence evidence) {
+    public void evidenceFound(Evidence evidence) {
         LOG.warn(
                 "{} {} proven Byzantine in view {} ({}): {}; the evidence is gossiped and submitted to the " + "chain",
                 evidence.accused().stream()

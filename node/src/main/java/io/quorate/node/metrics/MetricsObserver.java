@@ -172,7 +172,7 @@ public final class MetricsObserver implements Observer {
     }
 
     @Override
-    public void accused(Evidence evidence) {
+    public void evidenceFound(Evidence evidence) {
         Epoch epoch = evidence.round().epoch();
         for (ValidatorIndex accused : evidence.accused()) {
             countFault(evidence.misbehaviour().label(), names.of(epoch, accused), epoch.toString());

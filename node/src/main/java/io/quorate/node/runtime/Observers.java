@@ -140,8 +140,8 @@ final class Observers implements Observer {
     }
 
     @Override
-    public void accused(Evidence evidence) {
-        forEach(bytes(evidence), observer -> observer.accused(evidence));
+    public void evidenceFound(Evidence evidence) {
+        forEach(bytes(evidence), observer -> observer.evidenceFound(evidence));
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.network.p2p.FailedConnection;
 import io.quorate.network.p2p.FaultReport;
 import io.quorate.network.p2p.NetworkConfig;
@@ -133,7 +133,7 @@ public final class HostileReplica implements AutoCloseable {
                                 genesis.chain(),
                                 JournalLimits.DEFAULT,
                                 Runnable::run),
-                        Ledger.chain(genesis, votes, transactions),
+                        BuiltInModules.chain(genesis, votes, transactions),
                         VotingKeys.of(signer),
                         Optional.empty(),
                         new Observer() {}),

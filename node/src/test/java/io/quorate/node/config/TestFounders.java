@@ -6,7 +6,7 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
@@ -54,6 +54,6 @@ public final class TestFounders {
                         Stream.of(files)
                                 .map(file -> MemberFiles.founder(file, new VotingPower(100)))
                                 .toList())
-                .withModules(Ledger.SPECS));
+                .withModules(BuiltInModules.SPECS));
     }
 }

@@ -191,7 +191,7 @@ class MetricsObserverTest {
 
     @Test
     void evidenceIsCountedByKind() {
-        observer.accused(equivocation(1, 1));
+        observer.evidenceFound(equivocation(1, 1));
         observer.invalid(
                 Round.of(1, 1),
                 new ValidatorIndex(1),
@@ -213,10 +213,10 @@ class MetricsObserverTest {
 
     @Test
     void evidenceAndItsPenaltyCountOnce() {
-        observer.accused(equivocation(1, 1));
+        observer.evidenceFound(equivocation(1, 1));
         // The penalty may be for other evidence of the same fault: it counts once per validator and epoch.
         finalized(3, penalty("Equivocation", 1, 1, 2));
-        observer.accused(equivocation(2, 1));
+        observer.evidenceFound(equivocation(2, 1));
         assertThat(metrics.scrape()).contains("byzantine_nodes_detected_total{reason=\"Equivocation\"} 1.0\n");
     }
 
@@ -236,8 +236,8 @@ class MetricsObserverTest {
 
     @Test
     void collusionIsCountedForEachParticipant() {
-        observer.accused(equivocation(1, 1));
-        observer.accused(equivocation(1, 2));
+        observer.evidenceFound(equivocation(1, 1));
+        observer.evidenceFound(equivocation(1, 2));
         finalized(3, penalty("Equivocation", 1, 1, 1));
         finalized(4, penalty("Equivocation", 2, 1, 1), penalty("Collusion", 1, 1, 1), penalty("Collusion", 2, 1, 1));
         assertThat(metrics.scrape())

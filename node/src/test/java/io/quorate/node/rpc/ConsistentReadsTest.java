@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
@@ -42,7 +42,7 @@ class ConsistentReadsTest {
 
     @BeforeEach
     void start() {
-        node.execute(Ledger.chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
+        node.execute(BuiltInModules.chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
         serve(Duration.ofMinutes(1));
     }
 

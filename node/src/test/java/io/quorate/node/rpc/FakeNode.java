@@ -11,7 +11,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
@@ -310,7 +310,7 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public Chain chain() {
-        return Ledger.chain(genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+        return BuiltInModules.chain(genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
     }
 
     @Override
@@ -330,7 +330,7 @@ public final class FakeNode implements NodeService, BlockStore {
                         Duration.ofSeconds(20),
                         new BlockLimits(1 << 20, 1_000),
                         FOUNDERS)
-                .withModules(Ledger.SPECS);
+                .withModules(BuiltInModules.SPECS);
     }
 
     @Override

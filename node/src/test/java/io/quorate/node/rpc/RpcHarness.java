@@ -7,7 +7,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.builtin.BuiltInRpc;
@@ -126,7 +126,7 @@ public final class RpcHarness implements AutoCloseable {
     }
 
     public RpcHarness withLedger() {
-        node.execute(Ledger.chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
+        node.execute(BuiltInModules.chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
         return this;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.LedgerQueries;
+import io.quorate.modules.BuiltInQueries;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -242,7 +242,7 @@ class SnapshotSyncTest {
     private void assertFollows(Node follower, String leader) throws InterruptedException {
         FinalTransaction last = cluster.write(leader, "last");
         assertThat(follower.blocks().block(last.height())).contains(last.block());
-        assertThat(new LedgerQueries(follower.blocks().state()).value("alice/key0"))
+        assertThat(new BuiltInQueries(follower.blocks().state()).value("alice/key0"))
                 .isPresent();
         assertThat(follower.blocks().block(Height.ZERO))
                 .isEqualTo(cluster.node(leader).node().blocks().block(Height.ZERO));

@@ -20,7 +20,7 @@ import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.node.config.Chains;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -74,7 +74,8 @@ class UpgradeReadinessTest {
 
     private final Chain chain = new Chain(
             genesis,
-            Stream.concat(Ledger.MODULES.stream(), Stream.of(new Added())).toList(),
+            Stream.concat(BuiltInModules.MODULES.stream(), Stream.of(new Added()))
+                    .toList(),
             SignatureSchemes.ed25519(),
             SignatureSchemes.ed25519(),
             ModuleErrors.IGNORE);

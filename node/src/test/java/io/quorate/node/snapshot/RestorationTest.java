@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.modules.LedgerQueries;
+import io.quorate.modules.BuiltInQueries;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.port.StagingStore;
@@ -76,7 +76,8 @@ class RestorationTest {
             try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
                 assertThat(store.head().orElseThrow().block()).isEqualTo(offer.block());
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
-                assertThat(new LedgerQueries(store.state()).value("alice/key7")).isPresent();
+                assertThat(new BuiltInQueries(store.state()).value("alice/key7"))
+                        .isPresent();
             }
         }
         assertThat(directory.resolve("restoring")).doesNotExist();

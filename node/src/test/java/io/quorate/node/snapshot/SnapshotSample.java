@@ -12,7 +12,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SigningBytes;
@@ -85,7 +85,7 @@ final class SnapshotSample {
     /** @param secondEpoch whether the state is of epoch 2; then the test makes its own offers */
     SnapshotSample(Genesis genesis, boolean secondEpoch) {
         this.genesis = genesis;
-        Chain ledger = Ledger.chain(genesis, SCHEME, SCHEME);
+        Chain ledger = BuiltInModules.chain(genesis, SCHEME, SCHEME);
         first = GenesisBlock.of(genesis, ledger);
         state.apply(first.changes());
         List<byte[]> operations = Stream.iterate(0, number -> number + 1)

@@ -9,7 +9,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.NodeConfig;
@@ -76,7 +76,7 @@ class StoreCheckTest {
                         dev.limits(),
                         dev.members())
                 .withStaking(dev.staking())
-                .withModules(Ledger.SPECS);
+                .withModules(BuiltInModules.SPECS);
         NodeConfig config = new NodeConfig(
                 genesis,
                 usual.modules(),

@@ -233,7 +233,7 @@ final class Proposer {
         Set<TransactionId> ids = new LinkedHashSet<>();
         int bytes = 0;
         int operations = 0;
-        int accusations = 0;
+        int evidenceCount = 0;
         for (Transaction transaction : pending) {
             // Most pending transactions are in blocks that are not final yet, so this cheap check comes first.
             if (inFlight.contains(transaction.id())
@@ -241,8 +241,8 @@ final class Proposer {
                     || checks.checkInclusion(time, transaction).isPresent()) {
                 continue;
             }
-            boolean accusation = application.isAccusation(transaction);
-            if (accusation && accusations == Application.MAX_ACCUSATIONS) {
+            boolean isEvidence = application.isEvidence(transaction);
+            if (isEvidence && evidenceCount == Application.MAX_EVIDENCE_PER_BLOCK) {
                 // This transaction waits for a later block, but those behind it may still be chosen.
                 continue;
             }
@@ -257,7 +257,7 @@ final class Proposer {
             }
             chosen.add(transaction);
             ids.add(transaction.id());
-            accusations += accusation ? 1 : 0;
+            evidenceCount += isEvidence ? 1 : 0;
             operations = totalOperations;
             bytes = total;
         }

@@ -158,8 +158,8 @@ public final class Ingress {
             return !shown.status().round().isAfter(replica.round())
                     && !shown.status().finalizedRound().isAfter(replica.finalized());
         }
-        return message instanceof Message.EvidenceMessage accusation
-                ? replica.knows(accusation.evidence())
+        return message instanceof Message.EvidenceMessage evidenceMessage
+                ? replica.knows(evidenceMessage.evidence())
                 : certified(message).filter(replica::holds).isPresent();
     }
 

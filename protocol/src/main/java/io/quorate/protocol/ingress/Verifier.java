@@ -38,7 +38,7 @@ public final class Verifier {
     private final SignatureScheme votes;
     private final SignatureScheme transactions;
     private final VerifiedTransactions known;
-    private final int maxAccusationBytes;
+    private final int maxEvidenceBytes;
     private final boolean pauses;
 
     /**
@@ -64,7 +64,7 @@ public final class Verifier {
         this.votes = votes;
         this.transactions = transactions;
         this.known = known;
-        this.maxAccusationBytes = Limits.evidenceTransaction(votes);
+        this.maxEvidenceBytes = Limits.evidenceTransaction(votes);
     }
 
     /** Creates a verifier for the chain of a genesis, without a cache. */
@@ -268,8 +268,8 @@ public final class Verifier {
     }
 
     /** Returns the maximum length of a transaction with evidence, in bytes. */
-    public int maxAccusationBytes() {
-        return maxAccusationBytes;
+    public int maxEvidenceBytes() {
+        return maxEvidenceBytes;
     }
 
     /**

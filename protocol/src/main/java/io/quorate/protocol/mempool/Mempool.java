@@ -40,10 +40,10 @@ public final class Mempool {
      * Maximum number of transactions with evidence outside the lanes, such as those of instance keys. Blocks take only a few
      * of them, so without this limit they would accumulate and fill the pool.
      */
-    public static final int MAX_EVIDENCE = 16 * Application.MAX_ACCUSATIONS;
+    public static final int MAX_EVIDENCE = 16 * Application.MAX_EVIDENCE_PER_BLOCK;
 
     /** Maximum number of transactions with evidence that one key has outside its lane: as many as a block takes. */
-    public static final int MAX_EVIDENCE_PER_SENDER = Application.MAX_ACCUSATIONS;
+    public static final int MAX_EVIDENCE_PER_SENDER = Application.MAX_EVIDENCE_PER_BLOCK;
 
     /** Maximum number of transactions in a member's lane. */
     public static final int LANE_TRANSACTIONS = 32;
@@ -78,15 +78,17 @@ public final class Mempool {
     }
 
     /** The number and size of pending transactions. */
-    private record Usage(int count, long bytes, int accusations) {
+    private record Usage(int count, long bytes, int evidenceCount) {
         static final Usage NONE = new Usage(0, 0, 0);
 
         Usage plus(Entry entry) {
-            return new Usage(count + 1, bytes + entry.transaction().size(), accusations + (entry.accusation() ? 1 : 0));
+            return new Usage(
+                    count + 1, bytes + entry.transaction().size(), evidenceCount + (entry.isEvidence() ? 1 : 0));
         }
 
         Usage minus(Entry entry) {
-            return new Usage(count - 1, bytes - entry.transaction().size(), accusations - (entry.accusation() ? 1 : 0));
+            return new Usage(
+                    count - 1, bytes - entry.transaction().size(), evidenceCount - (entry.isEvidence() ? 1 : 0));
         }
     }
 
@@ -145,16 +147,16 @@ public final class Mempool {
                             + " bytes pending, its quota is " + config.senderTransactions() + " of "
                             + config.senderBytes());
         }
-        if (usage.accusations() > MAX_EVIDENCE_PER_SENDER) {
+        if (usage.evidenceCount() > MAX_EVIDENCE_PER_SENDER) {
             return rejected(
                     RejectionCode.TOO_MANY_PENDING,
                     "the sender has " + MAX_EVIDENCE_PER_SENDER
                             + " transactions with evidence pending, which is its quota");
         }
-        if (entry.accusation() && used.accusations() >= MAX_EVIDENCE) {
+        if (entry.isEvidence() && used.evidenceCount() >= MAX_EVIDENCE) {
             return rejected(
                     RejectionCode.MEMPOOL_FULL,
-                    used.accusations() + " transactions with evidence are pending: the mempool is full");
+                    used.evidenceCount() + " transactions with evidence are pending: the mempool is full");
         }
         return Optional.empty();
     }

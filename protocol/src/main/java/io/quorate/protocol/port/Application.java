@@ -26,7 +26,7 @@ public interface Application {
      * Maximum number of transactions with evidence in a block. Invalid evidence costs its author nothing, but every
      * replica has to check its signatures. Proposers leave further ones pending.
      */
-    int MAX_ACCUSATIONS = 16;
+    int MAX_EVIDENCE_PER_BLOCK = 16;
 
     /** Creates the state of the genesis block. For a restarted chain it gives only the root: the store has the state. */
     Execution genesis(Genesis genesis);
@@ -52,9 +52,9 @@ public interface Application {
      * the transaction has expired, expires too far in the future, was executed already, {@link #checkSender} rejects
      * it, or it is outside the {@linkplain Share#lane lane} and its member's balance is used up. {@code execute} returns
      * {@link Outcome.Invalid} exactly if this rejects one of the transactions, an id occurs twice, more than {@link
-     * #MAX_ACCUSATIONS} transactions hold evidence, the work exceeds the application's limit, or a used-up balance would
-     * have to pay for a transaction of a lane. A node that cannot read its transaction index may reject more here, but
-     * not in {@code execute}.
+     * #MAX_EVIDENCE_PER_BLOCK} transactions hold evidence, the work exceeds the application's limit, or a used-up
+     * balance would have to pay for a transaction of a lane. A node that cannot read its transaction index may reject
+     * more here, but not in {@code execute}.
      */
     Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction);
 
@@ -148,10 +148,10 @@ public interface Application {
     }
 
     /** Encodes the operation that puts evidence on chain. */
-    byte[] accusation(Evidence evidence);
+    byte[] evidenceOperation(Evidence evidence);
 
     /** Whether a transaction holds evidence. This must be cheap, and does not check the evidence. */
-    boolean isAccusation(Transaction transaction);
+    boolean isEvidence(Transaction transaction);
 
     /**
      * Checks that evidence can still punish somebody on a state. It cannot if its offence is recorded already, or its epoch is in

@@ -63,7 +63,7 @@ public interface Observer {
     default void unproposable(Round round, Optional<TransactionId> culprit, String reason) {}
 
     /** A validator is proven to have misbehaved. Called once for each offence that is not on chain yet. */
-    default void accused(Evidence evidence) {}
+    default void evidenceFound(Evidence evidence) {}
 
     /** The offence that this verified evidence proves is known: further evidence of it need not be verified. */
     default void known(Evidence evidence) {}

@@ -52,7 +52,7 @@ public interface SigningJournal {
 
             void onStored(Stored entry);
 
-            void onAccused(Accused entry);
+            void onPooledEvidence(PooledEvidence entry);
 
             void onSilenced(Silenced entry);
 
@@ -86,10 +86,10 @@ public interface SigningJournal {
         }
 
         /** Evidence that was not on chain when it was written. */
-        record Accused(Evidence evidence) implements Entry {
+        record PooledEvidence(Evidence evidence) implements Entry {
             @Override
             public void accept(Visitor visitor) {
-                visitor.onAccused(this);
+                visitor.onPooledEvidence(this);
             }
         }
 

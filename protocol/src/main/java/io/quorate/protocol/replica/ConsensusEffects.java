@@ -244,7 +244,7 @@ final class ConsensusEffects implements Effects {
         safetyRules.votes().forEach(vote -> live.add(new Entry.Signed(vote)));
         blocks.forEach(block -> live.add(new Entry.Stored(block)));
         now.recentCertificates().forEach(certificate -> live.add(new Entry.Held(certificate)));
-        evidenceGossip.pooled().forEach(evidence -> live.add(new Entry.Accused(evidence)));
+        evidenceGossip.pooled().forEach(evidence -> live.add(new Entry.PooledEvidence(evidence)));
         return live;
     }
 

@@ -91,11 +91,11 @@ final class EvidenceGossip {
         if (evidence.round().isAfter(state.round()) || isUseless(evidence, state) || !pool.add(evidence)) {
             return false;
         }
-        journal.append(new SigningJournal.Entry.Accused(evidence));
+        journal.append(new SigningJournal.Entry.PooledEvidence(evidence));
         from.ifPresent(peer -> onRepeated(peer, evidence));
         gossip(evidence);
         outbox.afterSync(() -> {
-            replicaPorts.observer().accused(evidence);
+            replicaPorts.observer().evidenceFound(evidence);
             replicaPorts.observer().known(evidence);
         });
         return true;
@@ -191,7 +191,7 @@ final class EvidenceGossip {
                 account.publicKey(),
                 new Transaction.Salt(salt.getLong(), salt.getLong()),
                 time.plus(LIFETIME),
-                List.of(application.accusation(evidence)));
+                List.of(application.evidenceOperation(evidence)));
         return draft.signed(account.sign(draft.signingBytes()));
     }
 

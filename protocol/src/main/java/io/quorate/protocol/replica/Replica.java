@@ -239,7 +239,7 @@ public final class Replica implements Ingress.Knowledge {
         }
 
         @Override
-        public void onAccused(Entry.Accused entry) {
+        public void onPooledEvidence(Entry.PooledEvidence entry) {
             evidenceGossip.restore(entry.evidence());
         }
 

@@ -88,7 +88,7 @@ final class TransactionPool {
         this.signer = signer;
         this.forwarder = forwarder;
         this.peers = peers;
-        this.mempool = new Mempool(config, replicaPorts.application()::isAccusation);
+        this.mempool = new Mempool(config, replicaPorts.application()::isEvidence);
         Application application = replicaPorts.application();
         this.checks = application.checks(replicaPorts.store().state());
         this.isolation = new Isolation(
@@ -299,7 +299,7 @@ final class TransactionPool {
                 .anyMatch(index -> results.get(index) instanceof TransactionResult.Ok
                         && replicaPorts
                                 .application()
-                                .isAccusation(block.transactions().get(index)))) {
+                                .isEvidence(block.transactions().get(index)))) {
             dropUselessEvidence(block.header().time());
         }
     }
@@ -308,7 +308,7 @@ final class TransactionPool {
         Application application = replicaPorts.application();
         List<Transaction> useless = new ArrayList<>();
         for (Transaction transaction : pending()) {
-            if (application.isAccusation(transaction)
+            if (application.isEvidence(transaction)
                     && application
                             .checkAdmission(replicaPorts.store().state(), time, transaction)
                             .isPresent()) {

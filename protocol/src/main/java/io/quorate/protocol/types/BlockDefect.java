@@ -20,7 +20,7 @@ public enum BlockDefect implements Rejection.Code {
     /** The signature of a transaction is not valid for this chain. */
     INVALID_TRANSACTION_SIGNATURE,
     /** More transactions contain evidence than a block may have. */
-    TOO_MANY_ACCUSATIONS,
+    TOO_MUCH_EVIDENCE,
     /** Executing the transactions takes more work than a block may. */
     BLOCK_WORK_EXCEEDED,
     /** Executing the block gives another state or other results than its header states. */

@@ -75,33 +75,36 @@ class MempoolTest {
     }
 
     @Test
-    void accusationsHaveTheirOwnLimits() {
-        PublicKey accuser = samples.transaction().sender();
+    void evidenceHasItsOwnLimits() {
+        PublicKey reporter = samples.transaction().sender();
         Mempool mempool = new Mempool(
                 new MempoolConfig(10_000, 64 << 20, 10_000),
                 transaction -> transaction.operations().size() == 1);
         List<Transaction> given = new ArrayList<>();
         for (int i = 0; i < Mempool.MAX_EVIDENCE_PER_SENDER; i++) {
-            given.add(accusation(accuser, i));
+            given.add(evidenceTransaction(reporter, i));
             assertThat(mempool.add(Verified.trusted(given.get(i)), ACME, 0)).isEqualTo(new Admission.Added());
         }
-        Transaction more = accusation(accuser, 1_000);
+        Transaction more = evidenceTransaction(reporter, 1_000);
         assertThat(code(mempool.add(Verified.trusted(more), ACME, 0))).isEqualTo("TOO_MANY_PENDING");
 
         while (mempool.count() < Mempool.MAX_EVIDENCE) {
             assertThat(mempool.add(
-                            Verified.trusted(accusation(samples.transaction().sender(), 0)), ACME, 0))
+                            Verified.trusted(
+                                    evidenceTransaction(samples.transaction().sender(), 0)),
+                            ACME,
+                            0))
                     .isEqualTo(new Admission.Added());
         }
-        Transaction another = accusation(samples.transaction().sender(), 0);
+        Transaction another = evidenceTransaction(samples.transaction().sender(), 0);
         assertThat(code(mempool.add(Verified.trusted(another), ACME, 0))).isEqualTo("MEMPOOL_FULL");
-        assertThat(mempool.add(Verified.trusted(ordinary(accuser)), ACME, 0)).isEqualTo(new Admission.Added());
+        assertThat(mempool.add(Verified.trusted(ordinary(reporter)), ACME, 0)).isEqualTo(new Admission.Added());
 
         mempool.remove(List.of(given.get(0).id()));
         assertThat(mempool.add(Verified.trusted(more), ACME, 0)).isEqualTo(new Admission.Added());
     }
 
-    private Transaction accusation(PublicKey sender, int salt) {
+    private Transaction evidenceTransaction(PublicKey sender, int salt) {
         return of(sender, salt, List.of(new byte[] {1}));
     }
 

@@ -455,13 +455,13 @@ class LivenessTest {
         }
 
         @Override
-        public byte[] accusation(Evidence evidence) {
-            return log.accusation(evidence);
+        public byte[] evidenceOperation(Evidence evidence) {
+            return log.evidenceOperation(evidence);
         }
 
         @Override
-        public boolean isAccusation(Transaction transaction) {
-            return log.isAccusation(transaction);
+        public boolean isEvidence(Transaction transaction) {
+            return log.isEvidence(transaction);
         }
 
         @Override

@@ -35,7 +35,7 @@ class LogApplication implements Application {
     /** An operation withheld until a block is final. */
     static final byte[] SECRET = {'S'};
 
-    private static final byte ACCUSATION = 'A';
+    private static final byte EVIDENCE = 'A';
     private static final StateKey ROOT = StateKey.of("root");
 
     private final Map<Epoch, ValidatorSet> sets;
@@ -57,8 +57,8 @@ class LogApplication implements Application {
 
     @Override
     public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
-        if (transactions.stream().filter(this::isAccusation).count() > MAX_ACCUSATIONS) {
-            return new Outcome.Invalid(new Rejection("TOO_MANY_ACCUSATIONS", "too many in the block"));
+        if (transactions.stream().filter(this::isEvidence).count() > MAX_EVIDENCE_PER_BLOCK) {
+            return new Outcome.Invalid(new Rejection("TOO_MUCH_EVIDENCE", "too many in the block"));
         }
         Hash root = Hash.of(parent.get(ROOT).orElseThrow());
         TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
@@ -70,7 +70,7 @@ class LogApplication implements Application {
             }
             changes.put(seen(transaction.id()), Optional.of(new byte[] {1}));
             for (byte[] operation : transaction.operations()) {
-                if (operation[0] == ACCUSATION) {
+                if (operation[0] == EVIDENCE) {
                     changes.put(
                             punished(StoredForms.evidence(Arrays.copyOfRange(operation, 1, operation.length))),
                             Optional.of(new byte[] {1}));
@@ -110,7 +110,7 @@ class LogApplication implements Application {
 
     @Override
     public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
-        if (isAccusation(transaction)) {
+        if (isEvidence(transaction)) {
             byte[] operation = transaction.operations().get(0);
             return checkEvidence(last, time, StoredForms.evidence(Arrays.copyOfRange(operation, 1, operation.length)));
         }
@@ -130,14 +130,14 @@ class LogApplication implements Application {
     }
 
     @Override
-    public byte[] accusation(Evidence evidence) {
+    public byte[] evidenceOperation(Evidence evidence) {
         byte[] proof = StoredForms.encode(evidence);
-        return ByteBuffer.allocate(1 + proof.length).put(ACCUSATION).put(proof).array();
+        return ByteBuffer.allocate(1 + proof.length).put(EVIDENCE).put(proof).array();
     }
 
     @Override
-    public boolean isAccusation(Transaction transaction) {
-        return transaction.operations().get(0)[0] == ACCUSATION;
+    public boolean isEvidence(Transaction transaction) {
+        return transaction.operations().get(0)[0] == EVIDENCE;
     }
 
     @Override

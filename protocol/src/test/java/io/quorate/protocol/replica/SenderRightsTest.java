@@ -69,7 +69,7 @@ class SenderRightsTest {
         @Override
         public Optional<Share> share(ReadableState state, Transaction transaction) {
             return Optional.ofNullable(members.get(transaction.sender()))
-                    .map(member -> new Share(member, isAccusation(transaction)));
+                    .map(member -> new Share(member, isEvidence(transaction)));
         }
     }
 
@@ -219,11 +219,11 @@ class SenderRightsTest {
                         chain.vote(leader, Solo.nullifies(1)),
                         chain.vote(leader, Solo.finalizes(1, 0, chain.block(chain.root, 1, 1_000))))
                 .orElseThrow();
-        Transaction accusation = chain.transaction(ACME, salt++, solo.application.accusation(evidence));
+        Transaction withEvidence = chain.transaction(ACME, salt++, solo.application.evidenceOperation(evidence));
 
         assertThat(filter.checkInclusion(signedBy(ACME), BlockTime.EPOCH).map(Rejection::code))
                 .contains("DISK_FULL");
-        assertThat(filter.checkInclusion(accusation, BlockTime.EPOCH)).isEmpty();
+        assertThat(filter.checkInclusion(withEvidence, BlockTime.EPOCH)).isEmpty();
     }
 
     @Test

@@ -516,7 +516,7 @@ final class Solo implements Network {
             }
 
             @Override
-            public void accused(Evidence evidence) {
+            public void evidenceFound(Evidence evidence) {
                 String accusedValidators = evidence.accused().stream()
                         .map(ValidatorIndex::toString)
                         .collect(Collectors.joining(" "));

@@ -57,9 +57,9 @@ final class EvidenceForger implements Adversary {
     private void accuse(AdversaryContext self, Proposal newest, Evidence evidence) {
         self.sendToAll(new Message.EvidenceMessage(evidence));
         if (self.random().below(4) == 0) {
-            Transaction accusation = self.transaction(
+            Transaction withEvidence = self.transaction(
                     salt++, newest.block().header().time().plus(LIFETIME), new SubmitEvidence(evidence).encode());
-            self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(accusation)));
+            self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(withEvidence)));
         }
     }
 

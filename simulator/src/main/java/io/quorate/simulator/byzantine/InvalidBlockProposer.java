@@ -34,8 +34,8 @@ final class InvalidBlockProposer implements Adversary {
                 .filter(subject -> subject.kind() == VoteKind.NOTARIZE && self.hasProposed(subject.round()))
                 .isPresent();
         // The replica receives the other block and finds that its own key signed both.
-        boolean accusesItself = message instanceof Message.EvidenceMessage accusing
-                && accusing.evidence().votes().stream().anyMatch(self::isOwn);
+        boolean accusesItself = message instanceof Message.EvidenceMessage evidenceMessage
+                && evidenceMessage.evidence().votes().stream().anyMatch(self::isOwn);
         if (!contradicts && !accusesItself) {
             out.accept(message);
         }

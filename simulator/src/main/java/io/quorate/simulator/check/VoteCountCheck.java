@@ -7,7 +7,7 @@ import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.MembersProto;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.quorum.QuorumModule;
 import io.quorate.modules.quorum.QuorumOperation;
@@ -54,8 +54,9 @@ final class VoteCountCheck {
                             QuorumModule.NAME, transaction.operations().get(part))) {
                         add(
                                 transaction.sender(),
-                                Ledger.operation(transaction.operations().get(part)),
-                                Ledger.result(ok.results().get(part)));
+                                BuiltInModules.operation(
+                                        transaction.operations().get(part)),
+                                BuiltInModules.result(ok.results().get(part)));
                     } else if (Operation.isFor(
                             Members.MODULE, transaction.operations().get(part))) {
                         changeInstance(transaction.operations().get(part));

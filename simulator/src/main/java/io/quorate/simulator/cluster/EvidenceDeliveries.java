@@ -19,8 +19,9 @@ final class EvidenceDeliveries {
 
     /** A message was sent to or received from a peer. */
     void note(int peer, Message message) {
-        if (message instanceof Message.EvidenceMessage accusing) {
-            shared.computeIfAbsent(peer, unknown -> new LinkedHashSet<>()).addAll(Offence.of(accusing.evidence()));
+        if (message instanceof Message.EvidenceMessage evidenceMessage) {
+            shared.computeIfAbsent(peer, unknown -> new LinkedHashSet<>())
+                    .addAll(Offence.of(evidenceMessage.evidence()));
         }
     }
 

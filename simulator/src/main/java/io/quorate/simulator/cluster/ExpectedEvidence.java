@@ -48,8 +48,8 @@ final class ExpectedEvidence {
         if (message instanceof Message.ProposalMessage proposalMessage) {
             return Stream.of(proposalMessage.proposal().vote()).filter(this::isExpectedProposal);
         }
-        if (message instanceof Message.EvidenceMessage accusing
-                && accusing.evidence() instanceof Evidence.ConflictingVotes pair
+        if (message instanceof Message.EvidenceMessage evidenceMessage
+                && evidenceMessage.evidence() instanceof Evidence.ConflictingVotes pair
                 && mustAccept(pair.round())) {
             // Evidence with one forged vote is refused as a whole, even if the other vote is valid.
             List<Vote> votes = List.of(pair.first(), pair.second());

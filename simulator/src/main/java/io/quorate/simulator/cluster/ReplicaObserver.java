@@ -2,7 +2,7 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.modules.LedgerQueries;
+import io.quorate.modules.BuiltInQueries;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
@@ -138,11 +138,11 @@ final class ReplicaObserver implements Observer {
     }
 
     @Override
-    public void accused(Evidence evidence) {
+    public void evidenceFound(Evidence evidence) {
         if (node.isHonest()) {
-            world.accused(node, evidence);
+            world.evidenceFound(node, evidence);
             stepOffences.addAll(Offence.of(evidence));
-            world.report(observer -> observer.accused(world.queue().now(), node.number(), evidence));
+            world.report(observer -> observer.evidenceFound(world.queue().now(), node.number(), evidence));
         }
     }
 
@@ -183,7 +183,7 @@ final class ReplicaObserver implements Observer {
 
     /** Checks that the state after a block has the root that its header names. */
     void checkRoot(Block block) {
-        StateKey key = LedgerQueries.valueKey("mark");
+        StateKey key = BuiltInQueries.valueKey("mark");
         Hash root = block.header().stateRoot();
         SparseMerkleProof proof = node.store().state().prove(key);
         boolean proven = node.store()

@@ -59,7 +59,7 @@ public interface RunObserver {
     default void invalid(long now, int machine, Round round, Block block, String reason) {}
 
     /** A machine added evidence to its pool, found by itself or received. */
-    default void accused(long now, int machine, Evidence evidence) {}
+    default void evidenceFound(long now, int machine, Evidence evidence) {}
 
     /** A machine has ended a step with a tick. The replica may only be read, and only during this call. */
     default void ticked(long now, int machine, Replica replica) {}

@@ -105,13 +105,13 @@ public class SharedGenesis implements Application {
     }
 
     @Override
-    public byte[] accusation(Evidence evidence) {
-        return application.accusation(evidence);
+    public byte[] evidenceOperation(Evidence evidence) {
+        return application.evidenceOperation(evidence);
     }
 
     @Override
-    public boolean isAccusation(Transaction transaction) {
-        return application.isAccusation(transaction);
+    public boolean isEvidence(Transaction transaction) {
+        return application.isEvidence(transaction);
     }
 
     @Override

@@ -653,8 +653,8 @@ final class SimulatedNode {
     private boolean hasProof(Offence offence) {
         return penalties.has(offence)
                 || journal.entries().stream()
-                        .anyMatch(entry -> entry instanceof SigningJournal.Entry.Accused accused
-                                && offence.isIn(Offence.of(accused.evidence())));
+                        .anyMatch(entry -> entry instanceof SigningJournal.Entry.PooledEvidence pooledEntry
+                                && offence.isIn(Offence.of(pooledEntry.evidence())));
     }
 
     private void stop(String why) {

@@ -2,7 +2,7 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvFailures;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.modules.values.KvResult;
@@ -140,7 +140,7 @@ final class StoreClient {
 
     private static Response response(TransactionResult executed) {
         if (executed instanceof TransactionResult.Ok ok) {
-            Result result = Ledger.result(ok.results().get(0));
+            Result result = BuiltInModules.result(ok.results().get(0));
             return result instanceof KvResult.Put put && put.created() ? Response.CREATED : Response.DONE;
         }
         String code = ((TransactionResult.Failed) executed).code();

@@ -5,7 +5,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
@@ -82,7 +82,7 @@ final class ValidatorKeys {
                         new BlockLimits(
                                 Math.max(MAX_BLOCK_BYTES, Limits.evidenceTransaction(votes)), MAX_BLOCK_TRANSACTIONS),
                         members)
-                .withModules(Ledger.SPECS);
+                .withModules(BuiltInModules.SPECS);
     }
 
     /** The signer whose seed repeats the hash of a name. */

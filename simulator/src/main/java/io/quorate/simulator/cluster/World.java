@@ -20,7 +20,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.byzantine.Adversaries;
 import io.quorate.simulator.byzantine.Adversary;
-import io.quorate.simulator.byzantine.StaleAccuser;
+import io.quorate.simulator.byzantine.StaleEvidenceSender;
 import io.quorate.simulator.check.Checker;
 import io.quorate.simulator.check.ProgressCheck;
 import io.quorate.simulator.check.Violation;
@@ -186,7 +186,7 @@ final class World implements NodeRoles {
         return scenario.byzantine(validator).stream()
                 .flatMap(faulty -> Stream.concat(
                         faulty.behaviors().stream().map(Adversaries::of),
-                        hasMotions ? Stream.of(new StaleAccuser()) : Stream.empty()))
+                        hasMotions ? Stream.of(new StaleEvidenceSender()) : Stream.empty()))
                 .toList();
     }
 
@@ -445,7 +445,7 @@ final class World implements NodeRoles {
     // ---- evidence
 
     /** An honest node holds evidence against validators, which are indexes in an epoch's set. */
-    void accused(SimulatedNode by, Evidence evidence) {
+    void evidenceFound(SimulatedNode by, Evidence evidence) {
         ValidatorSet set = by.set(evidence.round().epoch()).orElseThrow();
         Epoch epoch = evidence.round().epoch();
         boolean verifies = verifier.evidence(

@@ -5,7 +5,7 @@ import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.StateReader;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
@@ -31,8 +31,8 @@ public record ModuleSetup(
     public static final String OK = "OK";
 
     /** The built-in modules alone. */
-    public static final ModuleSetup BUILT_IN =
-            new ModuleSetup(Ledger.SPECS, List.of(), step -> {}, state -> {}, outcome -> {}, ModuleErrors.IGNORE);
+    public static final ModuleSetup BUILT_IN = new ModuleSetup(
+            BuiltInModules.SPECS, List.of(), step -> {}, state -> {}, outcome -> {}, ModuleErrors.IGNORE);
 
     /** This setup for a node that has the code of one more module, which genesis does not name. */
     public ModuleSetup withCode(ChainModule<?, ?, ?, ?> module) {
@@ -47,6 +47,10 @@ public record ModuleSetup(
 
     public Chain chain(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {
         return new Chain(
-                genesis, Stream.concat(Ledger.MODULES.stream(), added.stream()).toList(), votes, transactions, errors);
+                genesis,
+                Stream.concat(BuiltInModules.MODULES.stream(), added.stream()).toList(),
+                votes,
+                transactions,
+                errors);
     }
 }

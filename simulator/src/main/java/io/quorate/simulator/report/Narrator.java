@@ -1,7 +1,7 @@
 package io.quorate.simulator.report;
 
 import io.quorate.chain.module.Operation;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvModule;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.types.Block;
@@ -237,7 +237,7 @@ public final class Narrator implements RunObserver {
     }
 
     @Override
-    public void accused(long now, int machine, Evidence evidence) {
+    public void evidenceFound(long now, int machine, Evidence evidence) {
         VoteKind kind = evidence.votes().get(0).subject().kind();
         String reason;
         if (evidence.misbehaviour() == Misbehaviour.INVALID_PROPOSAL) {
@@ -367,7 +367,7 @@ public final class Narrator implements RunObserver {
             for (byte[] operation : transaction.operations()) {
                 if (words.size() < MAX_VALUES
                         && Operation.isFor(KvModule.NAME, operation)
-                        && Ledger.operation(operation) instanceof KvOperation.PutValue put) {
+                        && BuiltInModules.operation(operation) instanceof KvOperation.PutValue put) {
                     words.add(put.value().toText());
                 }
             }

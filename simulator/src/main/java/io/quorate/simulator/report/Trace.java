@@ -51,9 +51,9 @@ public class Trace implements RunObserver {
             return "requests block " + request.block().shortHex();
         } else if (message instanceof Message.RangeRequest request) {
             return "requests " + request.count() + " blocks from " + request.from();
-        } else if (message instanceof Message.EvidenceMessage accusing) {
-            return "accuses " + accusing.evidence().accused() + " in "
-                    + accusing.evidence().round();
+        } else if (message instanceof Message.EvidenceMessage evidenceMessage) {
+            return "accuses " + evidenceMessage.evidence().accused() + " in "
+                    + evidenceMessage.evidence().round();
         }
         if (message instanceof Message.HistoryRequest request) {
             return "requests its votes above " + request.query().above();
@@ -107,7 +107,7 @@ public class Trace implements RunObserver {
     }
 
     @Override
-    public void accused(long now, int machine, Evidence evidence) {
+    public void evidenceFound(long now, int machine, Evidence evidence) {
         String proof = evidence.votes().stream()
                 .map(vote -> vote.subject().toString())
                 .distinct()

@@ -8,7 +8,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -67,7 +67,7 @@ class CheckerTest {
                                         scheme.named("account " + i).publicKey(),
                                         new VotingPower(1)))
                                 .toList())
-                .withModules(Ledger.SPECS);
+                .withModules(BuiltInModules.SPECS);
     }
 
     private static BlockId id(int of) {

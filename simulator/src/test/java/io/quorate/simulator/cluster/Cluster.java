@@ -40,7 +40,7 @@ final class Cluster implements RunObserver {
     /** The nodes that may stop at their halt height, in order. */
     final List<Integer> halted = new ArrayList<>();
     /** The nodes that hold evidence against a validator. */
-    final Set<Integer> accusers = new TreeSet<>();
+    final Set<Integer> evidenceHolders = new TreeSet<>();
     /** The node at which the last message arrived. */
     int lastReceiver;
 
@@ -93,8 +93,8 @@ final class Cluster implements RunObserver {
     }
 
     @Override
-    public void accused(long now, int machine, Evidence evidence) {
-        accusers.add(machine);
+    public void evidenceFound(long now, int machine, Evidence evidence) {
+        evidenceHolders.add(machine);
     }
 
     SimulatedNode node(int number) {

@@ -155,7 +155,7 @@ class DisagreementTest {
         }
         awaitIsolation(FIRST_MEMBER);
         assertThat(cluster.world.checker().isFinal(call)).isFalse();
-        assertThat(cluster.accusers).isEmpty();
+        assertThat(cluster.evidenceHolders).isEmpty();
     }
 
     /** A node executes a proposal when it receives it. Half of the validators vote for the block, which is no quorum. */

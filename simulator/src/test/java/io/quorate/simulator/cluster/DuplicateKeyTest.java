@@ -169,7 +169,7 @@ class DuplicateKeyTest {
 
         cluster.start(2).runUntil(Duration.ofMinutes(1), () -> cluster.lowestHeight() > height + 3);
         cluster.start(3);
-        assertThat(cluster.accusers).isEmpty();
+        assertThat(cluster.evidenceHolders).isEmpty();
     }
 
     /** It cannot know whether others have joined since. If so, they find it within a minute. */

@@ -59,7 +59,7 @@ class EvidenceRepetitionTest {
                 .forEach(node -> node.receive(cluster.node(BYZANTINE), new Message.EvidenceMessage(evidence)));
         cluster.runFor(Duration.ofSeconds(15));
 
-        assertThat(cluster.accusers).containsExactly(0, 1, 2, 4, 5, 6);
+        assertThat(cluster.evidenceHolders).containsExactly(0, 1, 2, 4, 5, 6);
         assertThat(sent[0]).isLessThanOrEqualTo(7 * 6 + 3 * 6);
     }
 

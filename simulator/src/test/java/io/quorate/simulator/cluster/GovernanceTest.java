@@ -128,7 +128,7 @@ class GovernanceTest {
             assertThat(cluster.votes(node))
                     .allMatch(vote -> vote.round().epoch().isBefore(upgraded));
         }
-        assertThat(cluster.accusers).isEmpty();
+        assertThat(cluster.evidenceHolders).isEmpty();
         assertThat(cluster.world.statistics().peerFaults()).isZero();
     }
 }

@@ -77,6 +77,6 @@ class SignerFaultsTest {
             cluster.runUntil(Duration.ofSeconds(30), () -> cluster.height(1) > height + 3);
             cluster.start(voting);
         }
-        assertThat(cluster.accusers).isEmpty();
+        assertThat(cluster.evidenceHolders).isEmpty();
     }
 }

@@ -137,8 +137,8 @@ final class StateFingerprint {
         return explorerBounds.crash() != ExplorerBounds.Crash.AT_ANY_CALL
                 ? List.of()
                 : explorerReplica.journal.entries().stream()
-                        .filter(SigningJournal.Entry.Accused.class::isInstance)
-                        .flatMap(entry -> Offence.of(((SigningJournal.Entry.Accused) entry).evidence()).stream())
+                        .filter(SigningJournal.Entry.PooledEvidence.class::isInstance)
+                        .flatMap(entry -> Offence.of(((SigningJournal.Entry.PooledEvidence) entry).evidence()).stream())
                         .toList();
     }
 

@@ -89,9 +89,9 @@ class NarratorTest {
             }
         });
 
-        narrator.accused(0, 0, twoVotes(1, 2));
-        narrator.accused(0, 0, twoVotes(2, 3));
-        narrator.accused(0, 0, twoVotes(2, 4));
+        narrator.evidenceFound(0, 0, twoVotes(1, 2));
+        narrator.evidenceFound(0, 0, twoVotes(2, 3));
+        narrator.evidenceFound(0, 0, twoVotes(2, 4));
 
         assertThat(narrator.suspects()).extracting(Suspect::node).containsExactly(2, 4);
     }

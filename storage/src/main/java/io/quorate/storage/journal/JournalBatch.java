@@ -33,7 +33,7 @@ final class JournalBatch {
     private static final byte HELD = 2;
     private static final byte STORED = 3;
     private static final byte FLOOR = 4;
-    private static final byte ACCUSED = 5;
+    private static final byte EVIDENCE = 5;
     private static final byte SILENCED = 6;
     private static final byte RESUMED = 7;
 
@@ -69,8 +69,8 @@ final class JournalBatch {
         }
 
         @Override
-        public void onAccused(Entry.Accused entry) {
-            add(ACCUSED, StoredForms.encode(entry.evidence()));
+        public void onPooledEvidence(Entry.PooledEvidence entry) {
+            add(EVIDENCE, StoredForms.encode(entry.evidence()));
         }
 
         @Override
@@ -167,7 +167,7 @@ final class JournalBatch {
             case SILENCED ->
                 new Entry.Silenced(new Epoch(Records.exactly(body, Long.BYTES).getLong()));
             case RESUMED -> new Entry.Resumed(round(body));
-            case ACCUSED -> new Entry.Accused(StoredForms.evidence(body));
+            case EVIDENCE -> new Entry.PooledEvidence(StoredForms.evidence(body));
             default -> throw new IllegalArgumentException("type " + type + " is not known");
         };
     }

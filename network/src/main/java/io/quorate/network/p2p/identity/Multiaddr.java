@@ -62,7 +62,7 @@ public record Multiaddr(Protocol protocol, String host, int port, Optional<PeerI
      */
     public Multiaddr {
         if (!protocol.fits(host)) {
-            throw new IllegalArgumentException("\"" + provenKey(host) + "\" is not " + protocol.description());
+            throw new IllegalArgumentException("\"" + printable(host) + "\" is not " + protocol.description());
         }
         if (port < 1 || port > 65_535) {
             throw new IllegalArgumentException("port " + port + " is not between 1 and 65535");
@@ -88,7 +88,7 @@ public record Multiaddr(Protocol protocol, String host, int port, Optional<PeerI
         try {
             return parseParts(text);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("address \"" + provenKey(text) + "\": " + e.getMessage(), e);
+            throw new IllegalArgumentException("address \"" + printable(text) + "\": " + e.getMessage(), e);
         }
     }
 
@@ -98,10 +98,10 @@ public record Multiaddr(Protocol protocol, String host, int port, Optional<PeerI
             throw new IllegalArgumentException(SHAPE);
         }
         if (!parts[3].equals("tcp")) {
-            throw new IllegalArgumentException("\"" + provenKey(parts[3]) + "\" where \"tcp\" belongs; " + SHAPE);
+            throw new IllegalArgumentException("\"" + printable(parts[3]) + "\" where \"tcp\" belongs; " + SHAPE);
         }
         if (parts.length == 7 && !parts[5].equals("p2p")) {
-            throw new IllegalArgumentException("\"" + provenKey(parts[5]) + "\" where \"p2p\" belongs; " + SHAPE);
+            throw new IllegalArgumentException("\"" + printable(parts[5]) + "\" where \"p2p\" belongs; " + SHAPE);
         }
         Optional<PeerId> peer = parts.length == 7 ? Optional.of(PeerIds.parse(parts[6])) : Optional.empty();
         return new Multiaddr(protocol(parts[1]), parts[2], port(parts[4]), peer);
@@ -113,18 +113,18 @@ public record Multiaddr(Protocol protocol, String host, int port, Optional<PeerI
                 return protocol;
             }
         }
-        throw new IllegalArgumentException("\"" + provenKey(word) + "\" is not one of ip4, ip6, dns4, dns6");
+        throw new IllegalArgumentException("\"" + printable(word) + "\" is not one of ip4, ip6, dns4, dns6");
     }
 
     private static int port(String digits) {
         if (digits.isEmpty() || digits.length() > 5 || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
-            throw new IllegalArgumentException("\"" + provenKey(digits) + "\" is not a port");
+            throw new IllegalArgumentException("\"" + printable(digits) + "\" is not a port");
         }
         return Integer.parseInt(digits);
     }
 
     /** Makes untrusted text safe for one line of a log. */
-    private static String provenKey(String text) {
+    private static String printable(String text) {
         return PrintableText.printable(text, 128);
     }
 

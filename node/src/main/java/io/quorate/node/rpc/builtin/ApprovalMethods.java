@@ -2,9 +2,9 @@ package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.BuiltInAnswers;
+import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers;
-import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.StateReader;
@@ -52,7 +52,7 @@ record ApprovalMethods(
     @Doc(
             "The statement that an instance signs to vote in a signed decision, or to withdraw its vote. This is the node's"
                     + " word: read it before you sign it.")
-    CompletableFuture<RpcAnswer<LedgerAnswers.Statement>> statement(
+    CompletableFuture<RpcAnswer<BuiltInAnswers.Statement>> statement(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
             @Doc(VALUE + "; omit it for a withdrawal") @Values(min = 1, max = MAX_TEXT) Optional<String> value,
@@ -74,7 +74,7 @@ record ApprovalMethods(
             }
             VoteStatement statement =
                     new VoteStatement(node.genesis().chain(), topic, request, instance, value, remark);
-            return new LedgerAnswers.Statement(statement.text(), VoteStatement.NAMESPACE, asOf);
+            return new BuiltInAnswers.Statement(statement.text(), VoteStatement.NAMESPACE, asOf);
         });
     }
 

@@ -3,11 +3,11 @@ package io.quorate.node.rpc.builtin;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.StateReader;
-import io.quorate.modules.LedgerQueries.DecisionSummary;
+import io.quorate.modules.BuiltInQueries.DecisionSummary;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.decisions.QuorumTables;
@@ -30,7 +30,7 @@ final class DecisionListing {
     private final StateReader tables;
     private final Filter filter;
     private final AsOf asOf;
-    private final List<LedgerAnswers.ListedDecision> found = new ArrayList<>();
+    private final List<BuiltInAnswers.ListedDecision> found = new ArrayList<>();
     private final List<String> skippedOpeners = new ArrayList<>();
     private int examined;
 
@@ -65,10 +65,10 @@ final class DecisionListing {
         this.asOf = asOf;
     }
 
-    LedgerAnswers.DecisionList page() throws RpcException {
+    BuiltInAnswers.DecisionList page() throws RpcException {
         Optional<String> next =
                 filter.waitingFor().isPresent() ? addWaiting(filter.waitingFor().get()) : addLatest();
-        return new LedgerAnswers.DecisionList(found, skippedOpeners, next, asOf);
+        return new BuiltInAnswers.DecisionList(found, skippedOpeners, next, asOf);
     }
 
     /** Returns the position from which to continue, if there are more. */
@@ -145,7 +145,7 @@ final class DecisionListing {
     }
 
     private void add(Decision decision, Optional<String> waitingFor) {
-        found.add(new LedgerAnswers.ListedDecision(
+        found.add(new BuiltInAnswers.ListedDecision(
                 DecisionJson.Line.of(DecisionSummary.of(decision, asOf.timeMillis())),
                 decision.count().ballots(),
                 decision.opening().member(),

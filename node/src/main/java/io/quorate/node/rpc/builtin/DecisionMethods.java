@@ -2,8 +2,8 @@ package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.rpc.RequestJson;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.json.Doc;
-import io.quorate.api.rpc.LedgerAnswers.Identity;
+import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.proto.MembersProto;

@@ -2,9 +2,9 @@ package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.store.TableReader;
@@ -27,7 +27,7 @@ record ListMethods(StateReads reads) {
     @Doc("Decisions that match all given filters, the latest first. One call examines at most "
             + DecisionListing.MAX_EXAMINED
             + " decisions, so continue while the answer has next, even if its list is empty.")
-    CompletableFuture<RpcAnswer<LedgerAnswers.DecisionList>> decisions(
+    CompletableFuture<RpcAnswer<BuiltInAnswers.DecisionList>> decisions(
             DecisionListing.Filter filter, ReadOptions options, Arguments call) {
         return reads.read(
                 options,
@@ -37,7 +37,7 @@ record ListMethods(StateReads reads) {
 
     @RpcFunction(value = "system.instances", errors = ErrorCode.STALE, scope = Scope.READ)
     @Doc("The instances that members have registered, also revoked ones, in the order of their names.")
-    CompletableFuture<RpcAnswer<LedgerAnswers.Instances>> instances(
+    CompletableFuture<RpcAnswer<BuiltInAnswers.Instances>> instances(
             @Doc("only those of this member") @Values(min = 1, max = Identifiers.MAX_LENGTH) Optional<String> member,
             @Doc(CommonFields.AFTER) @Values(max = CommonFields.MAX_INSTANCE) Optional<String> after,
             ReadOptions options,
@@ -51,7 +51,7 @@ record ListMethods(StateReads reads) {
                     .scanPrefix(Members.INSTANCES, prefix, from, PAGE + 1).stream()
                             .map(Map.Entry::getKey)
                             .toList();
-            return new LedgerAnswers.Instances(
+            return new BuiltInAnswers.Instances(
                     found.stream()
                             .limit(PAGE)
                             .map(name -> MemberInstance.find(state, name)

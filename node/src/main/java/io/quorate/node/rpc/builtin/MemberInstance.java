@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.store.TableReader;
@@ -33,9 +33,9 @@ record MemberInstance(InstanceKey latest, List<String> prefixes, boolean revoked
         return latest.address();
     }
 
-    LedgerAnswers.Instance toJson(String name, Optional<DecisionJson.VoteJson> vote) {
+    BuiltInAnswers.Instance toJson(String name, Optional<DecisionJson.VoteJson> vote) {
         VoterKey voterKey = VoterKey.of(latest);
-        return new LedgerAnswers.Instance(
+        return new BuiltInAnswers.Instance(
                 name,
                 key(),
                 voterKey.toString(),

@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.builtin;
 
 import com.google.protobuf.ByteString;
-import io.quorate.api.rpc.LedgerAnswers.Registered;
-import io.quorate.api.rpc.LedgerAnswers.Revoked;
+import io.quorate.api.rpc.BuiltInAnswers.Registered;
+import io.quorate.api.rpc.BuiltInAnswers.Revoked;
 import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.members.MemberFailures;

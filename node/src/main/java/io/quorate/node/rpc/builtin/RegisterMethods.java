@@ -2,9 +2,9 @@ package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.BuiltInAnswers.Registered;
+import io.quorate.api.rpc.BuiltInAnswers.Revoked;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers.Registered;
-import io.quorate.api.rpc.LedgerAnswers.Revoked;
 import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.ssh.SshPublicKey;

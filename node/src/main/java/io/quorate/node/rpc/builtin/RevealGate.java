@@ -4,7 +4,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
-import io.quorate.modules.Ledger;
+import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Decisions;
@@ -34,7 +34,7 @@ final class RevealGate {
         for (byte[] bytes : transaction.operations()) {
             Operation operation;
             try {
-                operation = Ledger.operation(bytes);
+                operation = BuiltInModules.operation(bytes);
             } catch (IllegalArgumentException e) {
                 continue; // the ledger will refuse it with a better message
             }

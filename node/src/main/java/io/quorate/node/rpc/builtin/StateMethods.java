@@ -2,15 +2,15 @@ package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.BuiltInAnswers.Instance;
+import io.quorate.api.rpc.BuiltInAnswers.State;
+import io.quorate.api.rpc.BuiltInAnswers.Totals;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers.Instance;
-import io.quorate.api.rpc.LedgerAnswers.State;
-import io.quorate.api.rpc.LedgerAnswers.Totals;
 import io.quorate.api.text.Quoted;
 import io.quorate.api.text.QuotedName;
-import io.quorate.modules.LedgerQueries;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.Summary;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
@@ -58,7 +58,7 @@ final class StateMethods {
             ReadOptions options,
             Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {
-            LedgerQueries queries = new LedgerQueries(state);
+            BuiltInQueries queries = new BuiltInQueries(state);
             Optional<DecisionView> found = Optional.empty();
             if (decision.isPresent()) {
                 found = Optional.of(decision(queries, names.requireTopic(decision.get()), asOf.timeMillis()));
@@ -78,7 +78,7 @@ final class StateMethods {
         });
     }
 
-    private static DecisionView decision(LedgerQueries queries, String topic, BlockTime now) throws RpcException {
+    private static DecisionView decision(BuiltInQueries queries, String topic, BlockTime now) throws RpcException {
         return queries.decision(topic, now).orElseThrow(() -> RpcException.notFound("no decision " + Quoted.of(topic)));
     }
 
@@ -94,7 +94,7 @@ final class StateMethods {
                         () -> RpcException.notFound("instance \"" + QuotedName.shown(id) + "\" is not registered"));
     }
 
-    private Totals summary(LedgerQueries queries, BlockTime now, long offset, int limit) {
+    private Totals summary(BuiltInQueries queries, BlockTime now, long offset, int limit) {
         Summary counts = queries.summary();
         return new Totals(
                 node.genesis().name(),

@@ -2,14 +2,14 @@ package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.BuiltInAnswers.Value;
+import io.quorate.api.rpc.BuiltInAnswers.Written;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers.Value;
-import io.quorate.api.rpc.LedgerAnswers.Written;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.LedgerQueries;
-import io.quorate.modules.LedgerQueries.ValueView;
+import io.quorate.modules.BuiltInQueries;
+import io.quorate.modules.BuiltInQueries.ValueView;
 import io.quorate.modules.values.KvOperation;
 import io.quorate.modules.values.KvResult;
 import io.quorate.node.rpc.Arguments;
@@ -54,7 +54,7 @@ final class ValueMethods {
             @Doc(KEY) @Values(min = 1, max = 256) String key, ReadOptions options, Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {
             String name = names.require("key", key);
-            ValueView found = new LedgerQueries(state)
+            ValueView found = new BuiltInQueries(state)
                     .value(name)
                     .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(name) + " has no value"));
             return new Value(name, text(found.value().toBytes()), found.value(), found.owner(), found.height(), asOf);

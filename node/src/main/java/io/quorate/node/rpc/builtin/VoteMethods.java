@@ -2,11 +2,11 @@ package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.BuiltInAnswers.BatchResult;
+import io.quorate.api.rpc.BuiltInAnswers.VoteError;
+import io.quorate.api.rpc.BuiltInAnswers.VoteOfBatch;
+import io.quorate.api.rpc.BuiltInAnswers.Voted;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.LedgerAnswers.BatchResult;
-import io.quorate.api.rpc.LedgerAnswers.VoteError;
-import io.quorate.api.rpc.LedgerAnswers.VoteOfBatch;
-import io.quorate.api.rpc.LedgerAnswers.Voted;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.decisions.Rules;
 import io.quorate.modules.quorum.QuorumOperation;

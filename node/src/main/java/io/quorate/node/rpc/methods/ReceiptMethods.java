@@ -4,7 +4,7 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ModuleNames;
-import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.rpc.ChainAnswers.KeyProof;
 import io.quorate.api.rpc.ChainAnswers.ReceiptForm;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 final class ReceiptMethods {
     private final NodeService node;
     private final StateReads reads;
-    private final LedgerEntries entries = new LedgerEntries();
+    private final ReceiptEntries entries = new ReceiptEntries();
     private final CallerNames names;
     private final Semaphore permits;
     /** Allows one proof of absence at a time, as each reads all transaction ids of an hour. */
@@ -102,7 +102,7 @@ final class ReceiptMethods {
                     call.caller(),
                     limited((state, asOf) -> ofTransaction(tx.get(), expiryMillis, state, from)));
         }
-        String kind = key.isPresent() ? table.orElse(LedgerEntries.KEY) : LedgerEntries.DECISION;
+        String kind = key.isPresent() ? table.orElse(ReceiptEntries.KEY) : ReceiptEntries.DECISION;
         String given = key.or(() -> decision).orElseThrow();
         // Only the built-in modules are known to have keys of the form member/name.
         String name = decision.isPresent()
@@ -175,7 +175,7 @@ final class ReceiptMethods {
         if (!(absence instanceof Absence.Proven shown)) {
             throw notProvable(id, absence);
         }
-        Receipt.Entry executed = entries.claim(LedgerEntries.EXECUTED, "", state);
+        Receipt.Entry executed = entries.claim(ReceiptEntries.EXECUTED, "", state);
         return new Receipt.Unexecuted(id, expiry, executed, shown.gaps());
     }
 
@@ -199,7 +199,7 @@ final class ReceiptMethods {
 
     private StateKey key(String kind, String name) throws RpcException {
         return Arguments.valid(
-                kind.equals(LedgerEntries.DECISION) ? kind : LedgerEntries.KEY,
+                kind.equals(ReceiptEntries.DECISION) ? kind : ReceiptEntries.KEY,
                 () -> entries.key(kind, name).orElseThrow(() -> new IllegalArgumentException("too long or malformed")));
     }
 
@@ -226,8 +226,8 @@ final class ReceiptMethods {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        String name = names.require(LedgerEntries.KEY, key);
-        StateKey stateKey = key(LedgerEntries.KEY, name);
+        String name = names.require(ReceiptEntries.KEY, key);
+        StateKey stateKey = key(ReceiptEntries.KEY, name);
         return reads.read(options, call.caller(), (state, asOf) -> {
             BlockHeader header = node.blocks()
                     .header(state.height())

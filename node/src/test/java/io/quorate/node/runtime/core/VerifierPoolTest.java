@@ -257,11 +257,11 @@ class VerifierPoolTest {
     }
 
     @Test
-    void fullBlockOfAccusationsCostsOneSecondOfThePublicRate() {
-        Transaction accusation = transaction(
+    void fullBlockOfEvidenceTransactionsCostsOneSecondOfThePublicRate() {
+        Transaction withEvidence = transaction(
                 Operation.of(SubmitEvidence.MODULE, Empty.getDefaultInstance()).encode());
 
-        assertThat(Application.MAX_ACCUSATIONS * TransactionPrice.of(accusation))
+        assertThat(Application.MAX_EVIDENCE_PER_BLOCK * TransactionPrice.of(withEvidence))
                 .isGreaterThan(128 << 10);
     }
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
  * Every offence of the evidence table is detected, proven and gossiped, and no honest validator is accused:
  * consensus.md, Evidence.
  */
-class AccusationTest {
+class EvidenceGossipTest {
     /** This replica, which isn't the leader of the first view. */
     private static final int SELF = 5;
 
@@ -78,7 +78,7 @@ class AccusationTest {
                 .orElseThrow();
         assertThat(sentEvidence(solo)).as("%s and %s", one, other).containsExactly(expected);
         assertThat(solo.replica().snapshot().evidence()).containsExactly(expected);
-        assertThat(solo.journalled(SigningJournal.Entry.Accused.class)).isEqualTo(1);
+        assertThat(solo.journalled(SigningJournal.Entry.PooledEvidence.class)).isEqualTo(1);
     }
 
     @Test
@@ -614,8 +614,8 @@ class AccusationTest {
     @Test
     void evidenceIsNotRepeatedToPeersThatHaveIt() {
         Solo solo = replica(chain);
-        Message accusation = new Message.EvidenceMessage(conflict(3));
-        solo.from(2, accusation).from(4, accusation).from(6, accusation);
+        Message withEvidence = new Message.EvidenceMessage(conflict(3));
+        solo.from(2, withEvidence).from(4, withEvidence).from(6, withEvidence);
         solo.step(new Input.Disconnected(Solo.peer(6)));
         solo.step(new Input.Connected(Solo.peer(6), Optional.empty()));
         solo.sent.clear();
@@ -656,17 +656,19 @@ class AccusationTest {
                 .block()
                 .transactions();
         assertThat(body).hasSize(6);
-        assertThat(body.get(0).operations()).singleElement().isEqualTo(new LogApplication().accusation(evidence));
+        assertThat(body.get(0).operations())
+                .singleElement()
+                .isEqualTo(new LogApplication().evidenceOperation(evidence));
     }
 
     @Test
-    void aBlockTakesFewAccusationsButOtherTransactionsToo() {
+    void aBlockTakesFewEvidenceTransactionsButOtherTransactionsToo() {
         Solo solo = new Solo(chain, chain.leader(2));
         solo.start();
-        byte[] operation = new LogApplication().accusation(conflict(chain.leader(1)));
+        byte[] operation = new LogApplication().evidenceOperation(conflict(chain.leader(1)));
         for (int i = 0; i < 20; i++) {
-            Transaction accusation = signed(TestChain.signer(60 + i), i, operation);
-            solo.step(new Input.Submitted(List.of(Verified.trusted(accusation))));
+            Transaction withEvidence = signed(TestChain.signer(60 + i), i, operation);
+            solo.step(new Input.Submitted(List.of(Verified.trusted(withEvidence))));
         }
         Transaction last = spam(chain, 0);
         solo.step(new Input.Submitted(List.of(Verified.trusted(last))));
@@ -676,7 +678,7 @@ class AccusationTest {
 
         Block block = solo.sent(Message.ProposalMessage.class).get(0).proposal().block();
         assertThat(block.transactions())
-                .hasSize(Application.MAX_ACCUSATIONS + 1)
+                .hasSize(Application.MAX_EVIDENCE_PER_BLOCK + 1)
                 .endsWith(last);
         assertThat(solo.cast()).as("valid").contains(notarizes(2, 0, block));
     }
@@ -685,7 +687,7 @@ class AccusationTest {
     void aPenaltyRemovesThePendingTransactionsWithEvidenceOfTheSameOffence() {
         Solo solo = new Solo(chain, chain.leader(2));
         solo.start();
-        byte[] operation = new LogApplication().accusation(conflict(chain.leader(1)));
+        byte[] operation = new LogApplication().evidenceOperation(conflict(chain.leader(1)));
         for (int i = 0; i < 20; i++) {
             solo.step(new Input.Submitted(List.of(Verified.trusted(signed(TestChain.signer(60 + i), i, operation)))));
         }
@@ -693,12 +695,12 @@ class AccusationTest {
         solo.certify(nullifies(1), others);
         Block block = solo.sent(Message.ProposalMessage.class).get(0).proposal().block();
         Transaction another =
-                signed(TestChain.signer(90), 0, new LogApplication().accusation(conflict(chain.leader(3))));
+                signed(TestChain.signer(90), 0, new LogApplication().evidenceOperation(conflict(chain.leader(3))));
         solo.step(new Input.Submitted(List.of(Verified.trusted(another))));
 
         solo.certify(finalizes(2, 0, block), others);
 
-        assertThat(block.transactions()).hasSize(Application.MAX_ACCUSATIONS);
+        assertThat(block.transactions()).hasSize(Application.MAX_EVIDENCE_PER_BLOCK);
         assertThat(solo.replica().snapshot().pendingTransactions())
                 .as("the other offence")
                 .isOne();

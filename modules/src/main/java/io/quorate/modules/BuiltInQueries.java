@@ -35,7 +35,7 @@ import java.util.Optional;
  * Reads decisions and values from a state. As thread-safe as the state. Each call reads a bounded number of
  * entries. Malformed names are not found; they cause no exception.
  */
-public record LedgerQueries(ReadableState state) {
+public record BuiltInQueries(ReadableState state) {
     /** Maximum number of entries in a page. */
     public static final int MAX_PAGE = 100;
 

@@ -1,7 +1,7 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
-import static io.quorate.modules.LedgerTestChain.BEN;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.Chain;
@@ -37,14 +37,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class LedgerTest {
+class BuiltInModulesTest {
     private static final MerkleState NOTHING = MerkleState.empty();
 
     /** The state contains every kind of record, so the root changes if a format changes. */
     @Test
     void theFormatsOfStateAndResultsStayTheSame() {
         List<String> roots = new ArrayList<>();
-        LedgerTestChain chain = LedgerTestChain.fresh();
+        BuiltInTestChain chain = BuiltInTestChain.fresh();
         roots.add(chain.root().toHex());
 
         List<TransactionResult> results = new ArrayList<>(chain.block(
@@ -68,14 +68,14 @@ class LedgerTest {
     @Test
     void theFormatsOfDecisionsStayTheSame() {
         List<String> roots = new ArrayList<>();
-        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(
+        BuiltInTestChain chain = new BuiltInTestChain(new BuiltInSettings(
                 10,
                 10,
                 1 << 20,
                 Duration.ZERO,
                 List.of(
-                        new LedgerTerms.Weight(LedgerTestChain.keyOf("anna/a"), 5L),
-                        new LedgerTerms.Weight(LedgerTestChain.keyOf("ben/c"), 2L))));
+                        new BuiltInSettings.Weight(BuiltInTestChain.keyOf("anna/a"), 5L),
+                        new BuiltInSettings.Weight(BuiltInTestChain.keyOf("ben/c"), 2L))));
         chain.register("anna/a", "anna/b", "ben/c");
         chain.succeed(
                 ANNA,
@@ -90,24 +90,24 @@ class LedgerTest {
         Electorate both = Poll.listed("a", "b");
         List<TransactionResult> results = new ArrayList<>(chain.block(
                 chain.transaction(
-                        LedgerTestChain.keyOf("anna/a"),
+                        BuiltInTestChain.keyOf("anna/a"),
                         new OpenDecision(
                                 "anna/secret",
                                 new DecisionRules(
                                         both,
                                         QuorumKind.SUPERMAJORITY,
                                         Weighting.EQUAL,
-                                        new BallotRule.Secret(commits, commits.plus(LedgerTestChain.MINUTE)))),
+                                        new BallotRule.Secret(commits, commits.plus(BuiltInTestChain.MINUTE)))),
                         new CommitBallot(
                                 "anna/a",
                                 "anna/secret",
-                                Commitment.of(LedgerTestChain.ID, "anna/secret", "anna/a", "x", NONCE))),
+                                Commitment.of(BuiltInTestChain.ID, "anna/secret", "anna/a", "x", NONCE))),
                 chain.ofVoter(new CommitBallot(
                         "anna/b",
                         "anna/secret",
-                        Commitment.of(LedgerTestChain.ID, "anna/secret", "anna/b", "x", NONCE))),
+                        Commitment.of(BuiltInTestChain.ID, "anna/secret", "anna/b", "x", NONCE))),
                 chain.transaction(
-                        LedgerTestChain.keyOf("anna/a"),
+                        BuiltInTestChain.keyOf("anna/a"),
                         new OpenDecision(
                                 "anna/short",
                                 new DecisionRules(
@@ -132,30 +132,30 @@ class LedgerTest {
 
     @Test
     void genesisIsDeterministic() {
-        Genesis genesis = LedgerTestChain.fresh().genesis();
-        Execution execution = LedgerTestChain.fresh().ledger().genesis(genesis);
+        Genesis genesis = BuiltInTestChain.fresh().genesis();
+        Execution execution = BuiltInTestChain.fresh().ledger().genesis(genesis);
 
         assertThat(execution.next()).isEqualTo(genesis.validators());
         assertThat(execution.results()).isEmpty();
         assertThat(execution.stateRoot())
                 .isEqualTo(execution.changes().over(NOTHING).root())
                 .isNotEqualTo(Hash.ZERO);
-        assertThat(LedgerTestChain.fresh().ledger().genesis(genesis).stateRoot())
+        assertThat(BuiltInTestChain.fresh().ledger().genesis(genesis).stateRoot())
                 .isEqualTo(execution.stateRoot());
     }
 
     /** consensus.md, Blocks and execution: blocks that are not final are executed on changes that are not stored. */
     @Test
     void executionOnPendingChangesEqualsExecutionOnStoredChanges() {
-        LedgerTestChain stored = LedgerTestChain.fresh();
-        Chain ledger = LedgerTestChain.fresh().ledger();
+        BuiltInTestChain stored = BuiltInTestChain.fresh();
+        Chain ledger = BuiltInTestChain.fresh().ledger();
         MerkleState pending = stored.copyOfState();
         for (int block = 1; block <= 20; block++) {
             List<Transaction> transactions = List.of(
                     stored.transaction(ANNA, put("k" + block, "v"), registration("anna/i" + block)),
                     stored.transaction(ANNA, new DeleteValue("anna/k" + (block - 3), Optional.empty())),
                     stored.transaction(
-                            block == 1 ? ANNA : LedgerTestChain.keyOf("anna/i" + (block - 1)),
+                            block == 1 ? ANNA : BuiltInTestChain.keyOf("anna/i" + (block - 1)),
                             vote("i" + (block - 1), "t" + block / 3, "v")));
             BlockTime time = stored.time().plus(Duration.ofSeconds(20));
             BlockContext context = stored.context(time);
@@ -177,6 +177,6 @@ class LedgerTest {
 
     private static Operation registration(String instance) {
         return KeyPossession.registerInstance(
-                instance, LedgerTestChain.key(instance), LedgerTestChain.account("anna"), List.of(""));
+                instance, BuiltInTestChain.key(instance), BuiltInTestChain.account("anna"), List.of(""));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.TopicModel.Act;
 import io.quorate.modules.ballots.SealedBallot;
 import io.quorate.modules.decisions.Decision.Closing;
@@ -26,18 +26,18 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Random transactions have the same results in the ledger and in the reference model. */
-class LedgerModelTest {
+class BuiltInModelTest {
     /** The number of chains. The profile exhaustive runs thousands. */
     private static final int SEQUENCES = Boolean.getBoolean("samples.large") ? 2_000 : 250;
 
     private static final int BLOCKS = 24;
     private static final int BLOCKS_PER_ERA = 12;
-    private static final LedgerTerms LIMITS = new LedgerTerms(
+    private static final BuiltInSettings LIMITS = new BuiltInSettings(
             2,
             2,
             900,
             Duration.ofSeconds(4),
-            List.of(new LedgerTerms.Weight(LedgerTestChain.keyOf("anna/i0"), 1L << 60)));
+            List.of(new BuiltInSettings.Weight(BuiltInTestChain.keyOf("anna/i0"), 1L << 60)));
 
     private final Map<FailureCode, Integer> failures = new EnumMap<>(FailureCode.class);
     private final Map<Status, Integer> ends = new EnumMap<>(Status.class);
@@ -67,9 +67,9 @@ class LedgerModelTest {
         // Tiny, uneven and maximum stakes.
         long[] stakes = List.of(new long[] {1, 1, 1}, new long[] {10, 3, 1}, new long[] {1L << 60, (1L << 60) - 9, 9})
                 .get(random.nextInt(3));
-        LedgerTestChain chain = LedgerTestChain.development(LIMITS, stakes[0], stakes[1], stakes[2])
+        BuiltInTestChain chain = BuiltInTestChain.development(LIMITS, stakes[0], stakes[1], stakes[2])
                 .register(RandomOperations.REGISTERED);
-        LedgerModel model = new LedgerModel(LIMITS, Map.of("alice", stakes[0], "bob", stakes[1]), chain.time());
+        BuiltInModel model = new BuiltInModel(LIMITS, Map.of("alice", stakes[0], "bob", stakes[1]), chain.time());
         RandomOperations operations = new RandomOperations(random);
         for (int block = 0; block < BLOCKS; block++) {
             String where = "seed " + seed + ", block " + block;
@@ -80,7 +80,7 @@ class LedgerModelTest {
             for (int i = 1 + random.nextInt(5); i > 0; i--) {
                 RandomOperations.Batch next = operations.next(block / BLOCKS_PER_ERA, time);
                 transactions.add(next.transaction(chain, time));
-                LedgerModel after = model.copy();
+                BuiltInModel after = model.copy();
                 Expectation expectation = expect(after, next.sender(), next.operations());
                 expectations.add(expectation);
                 model = expectation.failure().isEmpty() ? after : model;
@@ -99,7 +99,7 @@ class LedgerModelTest {
 
     private record Expectation(int operation, Optional<FailureCode> failure) {}
 
-    private Expectation expect(LedgerModel model, String sender, List<Operation> operations) {
+    private Expectation expect(BuiltInModel model, String sender, List<Operation> operations) {
         for (int i = 0; i < operations.size(); i++) {
             Optional<FailureCode> failure = model.apply(sender, operations.get(i));
             if (failure.isPresent()) {
@@ -117,12 +117,12 @@ class LedgerModelTest {
     }
 
     /** Compares all facts with one assertion, because this runs very often. */
-    private void assertSame(LedgerTestChain chain, LedgerModel model, String where) {
-        LedgerQueries queries = chain.queries();
+    private void assertSame(BuiltInTestChain chain, BuiltInModel model, String where) {
+        BuiltInQueries queries = chain.queries();
         Facts real = new Facts();
         Facts expected = new Facts();
         model.values.forEach((key, entry) -> {
-            real.add(queries.value(key).map(LedgerQueries.ValueView::value));
+            real.add(queries.value(key).map(BuiltInQueries.ValueView::value));
             expected.add(Optional.of(entry.value()));
         });
         model.topics.forEach((name, topic) -> {
@@ -145,7 +145,7 @@ class LedgerModelTest {
         real.add(chain.events().stream()
                 .filter(event -> event.name().equals(QuorumEvents.DECISION_MADE)
                         || event.name().equals(QuorumEvents.DECISION_CLOSED))
-                .map(LedgerModelTest::closing)
+                .map(BuiltInModelTest::closing)
                 .toList());
         expected.add(model.closings);
         assertThat(real.all).as(where).isEqualTo(expected.all);

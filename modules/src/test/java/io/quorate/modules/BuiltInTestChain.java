@@ -8,7 +8,7 @@ import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.LedgerQueries.DecisionView;
+import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -20,34 +20,34 @@ import java.util.stream.Stream;
  * A production chain with the built-in modules. The members alice, bob and charlie have validators; anna and ben have no
  * stake. The key of an instance has the instance's name, and may write all names of its member.
  */
-final class LedgerTestChain extends MemberChain {
+final class BuiltInTestChain extends MemberChain {
     static final PublicKey ANNA = operator("anna");
     static final PublicKey BEN = operator("ben");
 
-    LedgerTestChain(LedgerTerms terms) {
+    BuiltInTestChain(BuiltInSettings terms) {
         this(terms, 10, 10, 10);
     }
 
-    LedgerTestChain(LedgerTerms terms, long alice, long bob, long charlie) {
+    BuiltInTestChain(BuiltInSettings terms, long alice, long bob, long charlie) {
         this(false, terms, alice, bob, charlie);
     }
 
-    private LedgerTestChain(boolean development, LedgerTerms terms, long alice, long bob, long charlie) {
+    private BuiltInTestChain(boolean development, BuiltInSettings terms, long alice, long bob, long charlie) {
         super(
                 genesis(development, List.of(founder("alice", alice), founder("bob", bob), founder("charlie", charlie)))
                         .withModules(terms.modules()),
-                Ledger.MODULES);
+                BuiltInModules.MODULES);
         plant(state ->
                 Stream.of("anna", "ben").map(MemberChain::file).forEach(new MemberRegistry(state, event -> {})::admit));
     }
 
-    static LedgerTestChain fresh() {
-        return new LedgerTestChain(LedgerTerms.DEFAULT);
+    static BuiltInTestChain fresh() {
+        return new BuiltInTestChain(BuiltInSettings.DEFAULT);
     }
 
     /** The same as a development chain, which has shared topics. */
-    static LedgerTestChain development(LedgerTerms terms, long alice, long bob, long charlie) {
-        return new LedgerTestChain(true, terms, alice, bob, charlie);
+    static BuiltInTestChain development(BuiltInSettings terms, long alice, long bob, long charlie) {
+        return new BuiltInTestChain(true, terms, alice, bob, charlie);
     }
 
     static PublicKey keyOf(String instance) {
@@ -55,11 +55,11 @@ final class LedgerTestChain extends MemberChain {
     }
 
     /** Registers instances, by their full names, without a block. {@link NamesTest} registers them by transactions. */
-    LedgerTestChain register(String... instances) {
+    BuiltInTestChain register(String... instances) {
         return register(List.of(instances));
     }
 
-    LedgerTestChain register(List<String> instances) {
+    BuiltInTestChain register(List<String> instances) {
         plant(state -> {
             MemberRegistry registry = new MemberRegistry(state, event -> {});
             instances.forEach(id -> registry.registerInstance(id, keyOf(id), List.of("")));
@@ -69,7 +69,7 @@ final class LedgerTestChain extends MemberChain {
 
     /** Executes a transaction that must succeed, and returns the result of its last operation. */
     Result succeed(PublicKey sender, Operation... operations) {
-        return Ledger.result(lastResult(apply(sender, operations)));
+        return BuiltInModules.result(lastResult(apply(sender, operations)));
     }
 
     /** Executes a transaction that must fail, and returns the failure code. */
@@ -89,7 +89,7 @@ final class LedgerTestChain extends MemberChain {
         List<TransactionResult> results =
                 block(Stream.of(ballots).map(this::ofVoter).toArray(Transaction[]::new));
         assertThat(results).hasOnlyElementsOfType(TransactionResult.Ok.class);
-        return Ledger.result(lastResult(results.get(results.size() - 1)));
+        return BuiltInModules.result(lastResult(results.get(results.size() - 1)));
     }
 
     /** Executes {@link #ofVoter}, which must fail, and returns the failure code. */
@@ -107,8 +107,8 @@ final class LedgerTestChain extends MemberChain {
                         : ((QuorumOperation.RevealBallot) ballot).instanceId());
     }
 
-    LedgerQueries queries() {
-        return new LedgerQueries(state());
+    BuiltInQueries queries() {
+        return new BuiltInQueries(state());
     }
 
     /** The decision on a topic after the last block. */

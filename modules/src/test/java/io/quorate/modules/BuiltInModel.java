@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * A simple and slow reference implementation of ledger.md with plain maps and lists. For each operation it collects all
  * failure codes that apply and returns the first in their order. The chain is one for development. A sender is the name of an instance for its key, or of a member for its operator key.
  */
-final class LedgerModel {
+final class BuiltInModel {
     /** In the order they were opened. */
     final Map<String, TopicModel> topics = new LinkedHashMap<>();
 
@@ -44,11 +44,11 @@ final class LedgerModel {
     /** The closed decisions in order of closing: topic, status, result. */
     final List<String> closings = new ArrayList<>();
 
-    private final LedgerTerms limits;
+    private final BuiltInSettings limits;
     private final Map<String, Long> stakes;
     private BlockTime now;
 
-    LedgerModel(LedgerTerms limits, Map<String, Long> stakes, BlockTime now) {
+    BuiltInModel(BuiltInSettings limits, Map<String, Long> stakes, BlockTime now) {
         this.limits = limits;
         this.stakes = stakes;
         this.now = now;
@@ -56,8 +56,8 @@ final class LedgerModel {
 
     record Entry(String owner, Bytes value) {}
 
-    LedgerModel copy() {
-        LedgerModel copy = new LedgerModel(limits, stakes, now);
+    BuiltInModel copy() {
+        BuiltInModel copy = new BuiltInModel(limits, stakes, now);
         copy.topics.putAll(topics);
         copy.values.putAll(values);
         copy.closings.addAll(closings);
@@ -230,7 +230,7 @@ final class LedgerModel {
                     case EQUAL -> 1;
                     case STAKE, EFFECTIVE ->
                         stake.orElse(granted(
-                                LedgerTestChain.keyOf(instance))); // all validators have full reputation and age 0
+                                BuiltInTestChain.keyOf(instance))); // all validators have full reputation and age 0
                 });
     }
 
@@ -275,7 +275,7 @@ final class LedgerModel {
                 if (!act.get()
                         .commitment()
                         .equals(Optional.of(Commitment.of(
-                                LedgerTestChain.ID,
+                                BuiltInTestChain.ID,
                                 reveal.decision(),
                                 reveal.instanceId(),
                                 reveal.value(),
@@ -413,7 +413,7 @@ final class LedgerModel {
                     bytes += utf8(act.instance())
                             + 64
                             + (act.commitment().isPresent() ? 32 : 0)
-                            + act.value().map(LedgerModel::utf8).orElse(0L);
+                            + act.value().map(BuiltInModel::utf8).orElse(0L);
                 }
             }
         }
@@ -432,7 +432,7 @@ final class LedgerModel {
     private long granted(PublicKey key) {
         return limits.weights().stream()
                 .filter(weight -> weight.key().equals(key))
-                .mapToLong(LedgerTerms.Weight::weight)
+                .mapToLong(BuiltInSettings.Weight::weight)
                 .findFirst()
                 .orElse(0);
     }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** The results of the methods {@code system.*} and {@code kv.*}. */
-public final class LedgerAnswers {
-    private LedgerAnswers() {}
+public final class BuiltInAnswers {
+    private BuiltInAnswers() {}
 
     /** The result of a call that changes a decision: its new state. */
     public record Changed(

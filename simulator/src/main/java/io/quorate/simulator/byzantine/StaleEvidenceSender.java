@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * Keeps the largest blocks that others have proposed, and in each later epoch accuses their proposers of exceeding the
  * limits. That would succeed after a limit was lowered, if a block were judged by any epoch but its own.
  */
-public final class StaleAccuser implements Adversary {
+public final class StaleEvidenceSender implements Adversary {
     private static final Duration LIFETIME = Duration.ofMinutes(1);
     private static final List<Comparator<BlockHeader>> SIZES = List.of(
             Comparator.comparingInt(BlockHeader::transactionCount),
@@ -54,8 +54,8 @@ public final class StaleAccuser implements Adversary {
 
     private void accuse(AdversaryContext self, Evidence evidence, BlockHeader newest) {
         self.sendToAll(new Message.EvidenceMessage(evidence));
-        Transaction accusation =
+        Transaction withEvidence =
                 self.transaction(salt++, newest.time().plus(LIFETIME), new SubmitEvidence(evidence).encode());
-        self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(accusation)));
+        self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(withEvidence)));
     }
 }

@@ -10,8 +10,9 @@ import java.time.Duration;
 import java.util.List;
 
 /** The settings of both built-in modules, for tests. */
-record LedgerTerms(long openDecisions, long keys, long bytes, Duration retention, List<Weight> weights) {
-    static final LedgerTerms DEFAULT = new LedgerTerms(100_000, 1_000_000, 1L << 30, Duration.ofDays(7), List.of());
+record BuiltInSettings(long openDecisions, long keys, long bytes, Duration retention, List<Weight> weights) {
+    static final BuiltInSettings DEFAULT =
+            new BuiltInSettings(100_000, 1_000_000, 1L << 30, Duration.ofDays(7), List.of());
 
     record Weight(PublicKey key, long weight) {}
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * A block may contain only a few transactions with evidence, because forged evidence costs every replica signature
  * checks and its sender nothing.
  */
-class AccusationLimitTest {
+class EvidenceLimitTest {
     private final MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
 
     private Evidence forged() {
@@ -29,7 +29,7 @@ class AccusationLimitTest {
                 good.first(), new Vote(good.second().subject(), good.validator(), Signature.of(new byte[64])));
     }
 
-    private List<Transaction> accusations(int count) {
+    private List<Transaction> evidenceTransactions(int count) {
         Evidence evidence = forged();
         return IntStream.range(0, count)
                 .mapToObj(i -> chain.transaction(MemberChain.operator("a"), new SubmitEvidence(evidence)))
@@ -37,24 +37,25 @@ class AccusationLimitTest {
     }
 
     @Test
-    void aBlockWithTheMaximumNumberOfAccusationsIsValid() {
-        assertThat(chain.block(false, accusations(Application.MAX_ACCUSATIONS))).hasSize(Application.MAX_ACCUSATIONS);
+    void aBlockWithTheMaximumNumberOfEvidenceTransactionsIsValid() {
+        assertThat(chain.block(false, evidenceTransactions(Application.MAX_EVIDENCE_PER_BLOCK)))
+                .hasSize(Application.MAX_EVIDENCE_PER_BLOCK);
     }
 
     @Test
-    void aBlockWithMoreAccusationsIsInvalid() {
-        assertThat(chain.outcome(accusations(Application.MAX_ACCUSATIONS + 1)))
+    void aBlockWithMoreEvidenceTransactionsIsInvalid() {
+        assertThat(chain.outcome(evidenceTransactions(Application.MAX_EVIDENCE_PER_BLOCK + 1)))
                 .isInstanceOfSatisfying(
                         Application.Outcome.Invalid.class,
-                        it -> assertThat(it.rejection().code()).isEqualTo(BlockDefect.TOO_MANY_ACCUSATIONS.name()));
+                        it -> assertThat(it.rejection().code()).isEqualTo(BlockDefect.TOO_MUCH_EVIDENCE.name()));
     }
 
     @Test
-    void evidenceBesideOtherOperationsDoesNotCountAsAccusation() {
+    void evidenceBesideOtherOperationsDoesNotCountTowardsTheLimit() {
         Transaction mixed = chain.transaction(MemberChain.operator("a"), new Leave(), new SubmitEvidence(forged()));
-        assertThat(chain.ledger().isAccusation(mixed)).isFalse();
-        assertThat(chain.ledger().isAccusation(chain.transaction(MemberChain.operator("a"), new Leave())))
+        assertThat(chain.ledger().isEvidence(mixed)).isFalse();
+        assertThat(chain.ledger().isEvidence(chain.transaction(MemberChain.operator("a"), new Leave())))
                 .isFalse();
-        assertThat(chain.ledger().isAccusation(accusations(1).get(0))).isTrue();
+        assertThat(chain.ledger().isEvidence(evidenceTransactions(1).get(0))).isTrue();
     }
 }

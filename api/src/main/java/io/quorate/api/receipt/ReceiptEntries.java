@@ -7,7 +7,7 @@ import io.quorate.chain.module.Table;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.window.Periods;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.LedgerQueries;
+import io.quorate.modules.BuiltInQueries;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.port.StateKey;
@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Maps the kinds and names of entries in receipts to state keys. A kind is {@code module/table}, or one of the constants. */
-public final class LedgerEntries implements EntryNames {
+public final class ReceiptEntries implements EntryNames {
     /** A decision, by its topic. */
     public static final String DECISION = "decision";
 
@@ -46,8 +46,8 @@ public final class LedgerEntries implements EntryNames {
     public Optional<StateKey> key(String kind, String name) {
         try {
             return switch (kind) {
-                case DECISION -> Optional.of(LedgerQueries.decisionKey(name));
-                case KEY -> Optional.of(LedgerQueries.valueKey(name));
+                case DECISION -> Optional.of(BuiltInQueries.decisionKey(name));
+                case KEY -> Optional.of(BuiltInQueries.valueKey(name));
                 case ELECTORS -> TableKeys.find(QuorumTables.ELECTORATES, name);
                 case BALLOT -> TableKeys.find(QuorumTables.BALLOTS, name);
                 case REQUEST -> TableKeys.find(QuorumTables.REQUESTS, name);

@@ -1,13 +1,13 @@
 package io.quorate.modules;
 
-import static io.quorate.modules.LedgerTestChain.ANNA;
+import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.modules.LedgerQueries.DecisionSummary;
+import io.quorate.modules.BuiltInQueries.DecisionSummary;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.modules.values.KvOperation.PutValue;
@@ -16,21 +16,21 @@ import io.quorate.protocol.types.VotingPower;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class LedgerQueriesTest {
-    private final LedgerTestChain chain = LedgerTestChain.fresh();
+class BuiltInQueriesTest {
+    private final BuiltInTestChain chain = BuiltInTestChain.fresh();
 
     @Test
     void genesisCreatesTheValidatorsAccounts() {
         ValidatorAccount bob = new ChainQueries(chain.state())
-                .validator(LedgerTestChain.account("bob"))
+                .validator(BuiltInTestChain.account("bob"))
                 .orElseThrow();
         assertThat(bob.name()).isEqualTo("bob");
         assertThat(bob.keys().map(ValidatorAccount.Keys::current))
-                .contains(LedgerTestChain.votes("bob").publicKey());
+                .contains(BuiltInTestChain.votes("bob").publicKey());
         assertThat(bob.stake()).isEqualTo(new VotingPower(10));
         assertThat(bob.status()).isEqualTo(ValidatorStatus.ACTIVE);
         assertThat(new ChainQueries(chain.state())
-                        .validatorOf(LedgerTestChain.votes("bob").publicKey()))
+                        .validatorOf(BuiltInTestChain.votes("bob").publicKey()))
                 .contains(bob);
         assertThat(new ChainQueries(chain.state()).validator(ANNA)).isEmpty();
         assertThat(chain.queries().summary()).isEqualTo(Summary.EMPTY);
@@ -50,7 +50,7 @@ class LedgerQueriesTest {
                 .extracting(DecisionSummary::status)
                 .containsExactly(Decision.Status.OPEN, Decision.Status.DECIDED);
         assertThat(chain.queries().latestDecisions(chain.time(), 0, Integer.MAX_VALUE))
-                .hasSize(LedgerQueries.MAX_PAGE);
+                .hasSize(BuiltInQueries.MAX_PAGE);
         assertThat(chain.queries().latestDecisions(chain.time(), Long.MAX_VALUE, 10))
                 .isEmpty();
         assertThat(chain.queries().summary()).isEqualTo(new Summary(150, 75, 1, 0));
@@ -69,27 +69,28 @@ class LedgerQueriesTest {
     void queriedEntriesAreProvenByTheStateRoot() {
         chain.register("anna/i")
                 .succeed(
-                        LedgerTestChain.keyOf("anna/i"),
+                        BuiltInTestChain.keyOf("anna/i"),
                         new CastVote("anna/i", "anna/lunch", "soup", Optional.of(1)),
                         new PutValue("anna/k", Bytes.ofText("v"), Optional.empty()));
 
-        byte[] decision = chain.entries().get(LedgerQueries.decisionKey("anna/lunch"));
+        byte[] decision = chain.entries().get(BuiltInQueries.decisionKey("anna/lunch"));
         assertThat(Decision.fromBytes(decision).result(chain.time())).contains("soup");
         assertThat(chain.state()
-                        .prove(LedgerQueries.decisionKey("anna/lunch"))
+                        .prove(BuiltInQueries.decisionKey("anna/lunch"))
                         .includes(
                                 chain.root(),
-                                LedgerQueries.decisionKey("anna/lunch").toBytes(),
+                                BuiltInQueries.decisionKey("anna/lunch").toBytes(),
                                 decision))
                 .isTrue();
-        byte[] value = chain.entries().get(LedgerQueries.valueKey("anna/k"));
+        byte[] value = chain.entries().get(BuiltInQueries.valueKey("anna/k"));
         assertThat(chain.state()
-                        .prove(LedgerQueries.valueKey("anna/k"))
-                        .includes(chain.root(), LedgerQueries.valueKey("anna/k").toBytes(), value))
+                        .prove(BuiltInQueries.valueKey("anna/k"))
+                        .includes(
+                                chain.root(), BuiltInQueries.valueKey("anna/k").toBytes(), value))
                 .isTrue();
         assertThat(chain.state()
-                        .prove(LedgerQueries.valueKey("other"))
-                        .excludes(chain.root(), LedgerQueries.valueKey("other").toBytes()))
+                        .prove(BuiltInQueries.valueKey("other"))
+                        .excludes(chain.root(), BuiltInQueries.valueKey("other").toBytes()))
                 .isTrue();
     }
 }

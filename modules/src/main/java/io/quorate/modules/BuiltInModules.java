@@ -29,7 +29,7 @@ import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
 
 /** The built-in modules together, for programs that link them. */
-public final class Ledger {
+public final class BuiltInModules {
     /** The modules, in their default order. */
     public static final List<ChainModule<?, ?, ?, ?>> MODULES = List.of(new QuorumModule(), new KvModule());
 
@@ -40,7 +40,7 @@ public final class Ledger {
     public static final List<ModuleSpec> SPECS = List.of(
             QuorumModule.SCHEMA.spec(QuorumModule.SCHEMA.settings()), KvModule.SCHEMA.spec(KvModule.SCHEMA.settings()));
 
-    private Ledger() {}
+    private BuiltInModules() {}
 
     /** A chain that runs built-in modules only. */
     public static Chain chain(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {

@@ -93,6 +93,7 @@ class ArchitectureTest {
                 "io.quorate.chain.module..",
                 "io.quorate.chain.module..",
                 "io.quorate.chain.proto..",
+                "io.quorate.protocol.protobuf..",
                 "io.quorate.protocol.types..",
                 CRYPTO);
     }
@@ -258,6 +259,7 @@ class ArchitectureTest {
                         // All nodes must judge evidence with the same code and encode it in the same form.
                         .or(resideInAnyPackage("io.quorate.protocol.ingress.."))
                         .or(type(StoredForms.class))
+                        .or(resideInAPackage("io.quorate.protocol.protobuf.."))
                         // The pages of a snapshot are computed from the tree.
                         .or(resideInAPackage("io.quorate.protocol.tree..")))
                 .check(CLASSES);

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.google.protobuf.ByteString;
 import io.quorate.chain.GoldenFiles;
 import io.quorate.chain.MemberChain;
+import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.slashing.Slash;
@@ -311,5 +313,15 @@ class OperationTest {
 
     private static String hex(Operation operation) {
         return HexFormat.of().formatHex(operation.encode());
+    }
+
+    /** The number -1 is five bytes shorter than in its canonical encoding, and the unknown field 15 takes five. */
+    @Test
+    void anUnknownFieldCannotHideBehindAShortNumber() {
+        ByteString vote = ByteString.fromHex("20ffffffff0f7a03414243");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Encoding.decodeStrictly(QuorumProto.Vote.getDefaultInstance(), vote))
+                .withMessageContaining("field 15");
     }
 }

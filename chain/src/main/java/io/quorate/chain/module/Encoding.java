@@ -1,15 +1,14 @@
 package io.quorate.chain.module;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorate.protocol.protobuf.StrictReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.TreeMap;
 /** Encodes and decodes the messages of modules in the same way on every node. Stateless. */
 public final class Encoding {
     /** Maximum nesting of messages. It keeps a call from overflowing the stack. */
-    public static final int MAX_DEPTH = 32;
+    public static final int MAX_DEPTH = StrictReader.MAX_DEPTH;
 
     private Encoding() {}
 
@@ -78,7 +77,8 @@ public final class Encoding {
         try {
             return parser(prototype).parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw malformed(prototype, "is malformed");
+            throw new IllegalArgumentException(
+                    "the message " + prototype.getDescriptorForType().getFullName() + " is malformed", e);
         }
     }
 
@@ -89,19 +89,7 @@ public final class Encoding {
      *     canonical encoding
      */
     public static <M extends Message> M decodeStrictly(M prototype, ByteString bytes) {
-        CodedInputStream in = bytes.newCodedInput();
-        in.setRecursionLimit(MAX_DEPTH);
-        M message;
-        try {
-            message = DiscardUnknownFieldsParser.wrap(parser(prototype)).parseFrom(in);
-            in.checkLastTagWas(0);
-        } catch (InvalidProtocolBufferException e) {
-            throw malformed(prototype, "is malformed, or nested more than " + MAX_DEPTH + " levels deep");
-        }
-        if (message.getSerializedSize() != bytes.size()) {
-            throw malformed(prototype, "has unknown, repeated or padded fields");
-        }
-        return message;
+        return StrictReader.of(prototype).readInAnyOrder(bytes);
     }
 
     /**
@@ -122,10 +110,5 @@ public final class Encoding {
     @SuppressWarnings("unchecked") // a message's parser makes messages of its type
     private static <M extends Message> Parser<M> parser(M prototype) {
         return (Parser<M>) prototype.getParserForType();
-    }
-
-    private static IllegalArgumentException malformed(Message prototype, String how) {
-        return new IllegalArgumentException(
-                "the message " + prototype.getDescriptorForType().getFullName() + " " + how);
     }
 }

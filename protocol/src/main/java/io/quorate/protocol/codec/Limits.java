@@ -4,6 +4,8 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.protocol.codec.wire.Wire;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.Message;
@@ -54,14 +56,14 @@ public final class Limits {
     private final int bodyBytes;
     private final int transactions;
     private final int validators;
-    private final Schema schema;
+    private final StrictReader<Wire.Envelope> reader;
 
     private Limits(int signatureBytes, int bodyBytes, int transactions, int validators) {
         this.signatureBytes = signatureBytes;
         this.bodyBytes = bodyBytes;
         this.transactions = transactions;
         this.validators = validators;
-        this.schema = Schema.within(this);
+        this.reader = StrictReader.of(Wire.Envelope.getDefaultInstance(), WireFields.within(this));
     }
 
     /** The limits of a chain with this signature scheme of votes. A message may be of any epoch, so they hold for all. */
@@ -116,8 +118,8 @@ public final class Limits {
         return most;
     }
 
-    Schema schema() {
-        return schema;
+    StrictReader<Wire.Envelope> reader() {
+        return reader;
     }
 
     int signatureBytes() {

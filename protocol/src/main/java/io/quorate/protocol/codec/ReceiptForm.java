@@ -3,7 +3,6 @@ package io.quorate.protocol.codec;
 import com.google.protobuf.ByteString;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.protocol.codec.MessageShape.Field;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
@@ -15,50 +14,8 @@ import java.util.Optional;
 
 /** Converts receipts to protobuf and back. */
 final class ReceiptForm {
-    private static final Field HASHES_OF_PATH = Field.bytes(3, Hash.SIZE, Limits.MAX_PATH);
 
     private ReceiptForm() {}
-
-    static MessageShape shape(MessageShape step, MessageShape validatorSet) {
-        Field header = Field.bytes(1, BlockHeader.BYTES);
-        MessageShape leaf = MessageShape.of("leaf", Field.bytes(1, Hash.SIZE), Field.bytes(2, Hash.SIZE));
-        Field kind = Field.bytes(1, Receipt.MAX_KIND_BYTES);
-        Field name = Field.bytes(2, Receipt.MAX_NAME_BYTES);
-        Field value = Field.bytes(3, Receipt.MAX_CONTENT_BYTES);
-        Field siblings = Field.bytes(4, Hash.SIZE, SparseMerkleProof.MAX_DEPTH);
-        Field other = Field.message(5, leaf);
-        MessageShape part = MessageShape.of("part of an entry", kind, name, value, siblings, other);
-        MessageShape entry = MessageShape.of(
-                "claim of an entry", kind, name, value, siblings, other, Field.messages(6, part, Receipt.MAX_PARTS));
-        return MessageShape.of(
-                "receipt",
-                Field.message(1, MessageShape.of("checkpoint", header, Field.message(2, validatorSet))),
-                Field.messages(2, step, Receipt.MAX_STEPS),
-                Field.bytes(3, BlockHeader.BYTES, Receipt.MAX_DESCENT),
-                Field.message(4, entry),
-                Field.message(
-                        5,
-                        MessageShape.of(
-                                "claim of an execution",
-                                Field.bytes(1, Receipt.MAX_CONTENT_BYTES),
-                                Field.number(2),
-                                HASHES_OF_PATH)),
-                Field.bytes(6, Hash.SIZE),
-                Field.message(
-                        7,
-                        MessageShape.of(
-                                "claim of non-execution",
-                                Field.bytes(1, Hash.SIZE),
-                                Field.number(2),
-                                Field.message(3, entry),
-                                Field.messages(
-                                        4,
-                                        MessageShape.of(
-                                                "gap",
-                                                Field.bytes(1, Hash.SIZE, SparseMerkleProof.MAX_DEPTH),
-                                                Field.message(2, leaf)),
-                                        Receipt.MAX_GAPS))));
-    }
 
     // ---- to protobuf
 

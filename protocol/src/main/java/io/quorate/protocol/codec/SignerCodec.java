@@ -4,8 +4,9 @@ import com.google.protobuf.ByteString;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.protocol.codec.MessageShape.Field;
 import io.quorate.protocol.codec.wire.SignerWire;
+import io.quorate.protocol.protobuf.FieldLimits;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.HistoryAnswer;
@@ -30,17 +31,20 @@ public final class SignerCodec {
 
     private static final int VERSION = 2;
     private static final int MAX_REASON_BYTES = 1_024;
-    private static final Schema SCHEMA = Schema.within(Limits.WIDEST);
-    private static final MessageShape KEY = MessageShape.of(
-            "signer's key",
-            Field.bytes(1, PublicKey.MAX_BYTES),
-            Field.bytes(2, Signature.MAX_BYTES),
-            Field.messages(3, SCHEMA.vote(), SignerReply.MAX_VOTES));
-    private static final MessageShape REPLY = MessageShape.of(
-            "signer's reply",
-            Field.message(1, MessageShape.of("list of keys", Field.messages(1, KEY, SignerReply.MAX_KEYS))),
-            Field.bytes(2, Signature.MAX_BYTES),
-            Field.message(3, MessageShape.of("refusal", Field.number(1), Field.bytes(2, MAX_REASON_BYTES))));
+
+    private static final FieldLimits FIELDS = new FieldLimits(SignerWire.getDescriptor())
+            .including(WireFields.within(Limits.WIDEST))
+            .bytes(Hash.SIZE, "SignerCall.Open.chain_id")
+            .bytes(BlockHeader.BYTES, "SignerCall.UnsignedVote.header")
+            .bytes(PublicKey.MAX_BYTES, "SignerCall.UnsignedVote.key", "SignerReply.Key.key")
+            .bytes(Signature.MAX_BYTES, "SignerReply.Key.proof", "SignerReply.signature")
+            .bytes(MAX_REASON_BYTES, "SignerReply.Refused.reason")
+            .list(SignerReply.MAX_KEYS, "SignerReply.Opened.keys")
+            .list(SignerReply.MAX_VOTES, "SignerReply.Key.votes");
+    private static final StrictReader<SignerWire.SignerCall> CALL =
+            StrictReader.of(SignerWire.SignerCall.getDefaultInstance(), FIELDS);
+    private static final StrictReader<SignerWire.SignerReply> REPLY =
+            StrictReader.of(SignerWire.SignerReply.getDefaultInstance(), FIELDS);
 
     private SignerCodec() {}
 
@@ -93,7 +97,7 @@ public final class SignerCodec {
     }
 
     public static SignerCall decodeCall(byte[] bytes) {
-        SignerWire.SignerCall wire = Parsing.parse(bytes, SCHEMA.signerCall(), SignerWire.SignerCall.parser());
+        SignerWire.SignerCall wire = CALL.read(bytes);
         FromWire.require(wire.getAnswer().getSignature().isEmpty(), "a history answer is signed already");
         return switch (wire.getBodyCase()) {
             case OPEN -> open(wire.getOpen());
@@ -130,7 +134,7 @@ public final class SignerCodec {
     }
 
     public static SignerReply decodeReply(byte[] bytes) {
-        SignerWire.SignerReply wire = Parsing.parse(bytes, REPLY, SignerWire.SignerReply.parser());
+        SignerWire.SignerReply wire = REPLY.read(bytes);
         return switch (wire.getBodyCase()) {
             case OPENED ->
                 new SignerReply.Opened(wire.getOpened().getKeysList().stream()

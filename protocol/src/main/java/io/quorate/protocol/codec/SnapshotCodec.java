@@ -1,7 +1,6 @@
 package io.quorate.protocol.codec;
 
 import com.google.protobuf.WireFormat;
-import io.quorate.protocol.codec.MessageShape.Field;
 import io.quorate.protocol.codec.SnapshotContent.None;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SnapshotContent.Part;
@@ -12,6 +11,8 @@ import io.quorate.protocol.codec.SnapshotContent.TrustedHeader;
 import io.quorate.protocol.codec.wire.SnapshotWire.Snapshot;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.protobuf.FieldLimits;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
@@ -26,42 +27,18 @@ final class SnapshotCodec {
     /** Keys are distinct, so too few are shorter than three bytes to fill a part with more entries than this. */
     private static final int MAX_ENTRIES = SnapshotContent.PART_BYTES / 2;
 
-    private static final MessageShape SHAPE = shape(Limits.WIDEST.schema());
+    private static final StrictReader<Snapshot> READER = StrictReader.of(
+            Snapshot.getDefaultInstance(),
+            new FieldLimits(Snapshot.getDescriptor().getFile())
+                    .including(WireFields.within(Limits.WIDEST))
+                    .bytes(Receipt.MAX_BYTES, "Snapshot.Offer.path", "Snapshot.Reply.link")
+                    .bytes(BlockHeader.BYTES, "Snapshot.TrustedHeader.header")
+                    .bytes(StateKey.MAX_BYTES, "Snapshot.Request.start", "Snapshot.Request.end")
+                    .bytes(StateKey.MAX_BYTES, "Snapshot.Part.start", "Snapshot.Entry.key")
+                    .bytes(SnapshotMessage.MAX_BYTES, "Snapshot.Entry.value")
+                    .list(MAX_ENTRIES, "Snapshot.Part.entries"));
 
     private SnapshotCodec() {}
-
-    private static MessageShape shape(Schema schema) {
-        Field height = Field.number(1);
-        Field start = Field.bytes(2, StateKey.MAX_BYTES);
-        MessageShape query = MessageShape.of(
-                "snapshot query", height, Field.number(2), Field.number(3), Field.number(4), Field.number(5));
-        MessageShape offer = MessageShape.of(
-                "snapshot offer",
-                Field.message(1, schema.steps(), Receipt.MAX_BYTES),
-                Field.message(2, schema.block()),
-                Field.message(3, schema.validatorSet()));
-        MessageShape trusted = MessageShape.of(
-                "trusted header", Field.bytes(1, BlockHeader.BYTES), Field.message(2, schema.validatorSet()));
-        MessageShape reply = MessageShape.of(
-                "snapshot reply",
-                height,
-                Field.number(2),
-                Field.message(3, offer),
-                Field.message(4, trusted),
-                Field.message(5, schema.steps(), Receipt.MAX_BYTES));
-        MessageShape request = MessageShape.of("snapshot request", height, start, Field.bytes(3, StateKey.MAX_BYTES));
-        MessageShape entry = MessageShape.of(
-                "state entry", Field.bytes(1, StateKey.MAX_BYTES), Field.bytes(2, SnapshotMessage.MAX_BYTES));
-        MessageShape part =
-                MessageShape.of("snapshot part", height, start, Field.number(3), Field.messages(4, entry, MAX_ENTRIES));
-        return MessageShape.of(
-                "snapshot message",
-                Field.message(1, query),
-                Field.message(2, reply),
-                Field.message(3, request),
-                Field.message(4, part),
-                Field.message(5, MessageShape.of("missing snapshot", height)));
-    }
 
     static boolean isQueryOrRequest(byte firstByte) {
         int field = WireFormat.getTagFieldNumber(firstByte);
@@ -126,7 +103,7 @@ final class SnapshotCodec {
     }
 
     static SnapshotContent decode(byte[] bytes) {
-        Snapshot wire = Parsing.parse(bytes, SHAPE, Snapshot.parser());
+        Snapshot wire = READER.read(bytes);
         return switch (wire.getBodyCase()) {
             case QUERY -> query(wire.getQuery());
             case REPLY -> reply(wire.getReply());

@@ -1,8 +1,12 @@
 package io.quorate.protocol.codec;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.codec.wire.Wire;
+import io.quorate.protocol.protobuf.FieldLimits;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
@@ -12,6 +16,7 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -21,7 +26,22 @@ import java.util.List;
  * <p>Every decoder throws {@code IllegalArgumentException} with a reason for malformed bytes, and no other exception.
  */
 public final class StoredForms {
-    private static final Schema SCHEMA = Limits.WIDEST.schema();
+    private static final FieldLimits FIELDS = WireFields.within(Limits.WIDEST);
+    private static final StrictReader<Wire.Block> BLOCK = StrictReader.of(Wire.Block.getDefaultInstance(), FIELDS);
+    private static final StrictReader<Wire.Certificate> CERTIFICATE =
+            StrictReader.of(Wire.Certificate.getDefaultInstance(), FIELDS);
+    private static final StrictReader<Wire.Vote> VOTE = StrictReader.of(Wire.Vote.getDefaultInstance(), FIELDS);
+    private static final StrictReader<Wire.Proposal> PROPOSAL =
+            StrictReader.of(Wire.Proposal.getDefaultInstance(), FIELDS);
+    private static final StrictReader<Wire.ValidatorSet> VALIDATOR_SET =
+            StrictReader.of(Wire.ValidatorSet.getDefaultInstance(), FIELDS);
+    private static final StrictReader<Wire.Results> RESULTS =
+            StrictReader.of(Wire.Results.getDefaultInstance(), FIELDS);
+    private static final StrictReader<Wire.Receipt> RECEIPT =
+            StrictReader.of(Wire.Receipt.getDefaultInstance(), FIELDS);
+    private static final StrictReader<Wire.Steps> STEPS = StrictReader.of(Wire.Steps.getDefaultInstance(), FIELDS);
+    private static final StrictReader<Wire.Evidence> EVIDENCE =
+            StrictReader.of(Wire.Evidence.getDefaultInstance(), FIELDS);
 
     private static final byte[] SEAL = "quorate.receipt.v1".getBytes(StandardCharsets.US_ASCII);
 
@@ -34,12 +54,20 @@ public final class StoredForms {
 
     /** Reads a block. Whether the body matches the header is not checked. */
     public static Block block(byte[] bytes) {
-        return FromWire.block(Parsing.parse(bytes, SCHEMA.block(), Wire.Block.parser()));
+        return FromWire.block(BLOCK.read(bytes));
     }
 
     /** Reads only the header of a block. The rest is not checked: it was when the block was written. */
     public static BlockHeader headerOf(byte[] block) {
-        return BlockHeader.fromBytes(Parsing.firstField(block));
+        try {
+            CodedInputStream in = CodedInputStream.newInstance(block);
+            FromWire.require(
+                    in.readTag() == (Wire.Block.HEADER_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED),
+                    "a block does not begin with its header");
+            return BlockHeader.fromBytes(in.readByteArray());
+        } catch (IOException e) {
+            throw new IllegalArgumentException("the header of a block is malformed", e);
+        }
     }
 
     /** A certificate's bytes. */
@@ -49,7 +77,7 @@ public final class StoredForms {
 
     /** Reads a certificate. */
     public static Certificate certificate(byte[] bytes) {
-        return FromWire.certificate(Parsing.parse(bytes, SCHEMA.certificate(), Wire.Certificate.parser()));
+        return FromWire.certificate(CERTIFICATE.read(bytes));
     }
 
     /** A vote's bytes. */
@@ -59,7 +87,7 @@ public final class StoredForms {
 
     /** Reads a vote. */
     public static Vote vote(byte[] bytes) {
-        return FromWire.vote(Parsing.parse(bytes, SCHEMA.vote(), Wire.Vote.parser()));
+        return FromWire.vote(VOTE.read(bytes));
     }
 
     /** A proposal's bytes. */
@@ -69,7 +97,7 @@ public final class StoredForms {
 
     /** Reads a proposal. */
     public static Proposal proposal(byte[] bytes) {
-        return FromWire.proposal(Parsing.parse(bytes, SCHEMA.proposal(), Wire.Proposal.parser()));
+        return FromWire.proposal(PROPOSAL.read(bytes));
     }
 
     /** A validator set's bytes. */
@@ -79,7 +107,7 @@ public final class StoredForms {
 
     /** Reads a validator set. */
     public static ValidatorSet validatorSet(byte[] bytes) {
-        return FromWire.validatorSet(Parsing.parse(bytes, SCHEMA.validatorSet(), Wire.ValidatorSet.parser()));
+        return FromWire.validatorSet(VALIDATOR_SET.read(bytes));
     }
 
     /** The bytes of a block's results, in ledger order. */
@@ -89,7 +117,7 @@ public final class StoredForms {
 
     /** Reads a block's results. */
     public static List<TransactionResult> results(byte[] bytes) {
-        return FromWire.results(Parsing.parse(bytes, SCHEMA.results(), Wire.Results.parser()));
+        return FromWire.results(RESULTS.read(bytes));
     }
 
     /**
@@ -107,7 +135,7 @@ public final class StoredForms {
     /** Reads a receipt. Only its format is checked. */
     public static Receipt receipt(byte[] bytes) {
         requireLength(bytes, Receipt.MAX_BYTES_WITH_PARTS);
-        Receipt receipt = ReceiptForm.fromWire(Parsing.parse(bytes, SCHEMA.receipt(), Wire.Receipt.parser()));
+        Receipt receipt = ReceiptForm.fromWire(RECEIPT.read(bytes));
         requireLength(bytes, receipt.maxBytes());
         return receipt;
     }
@@ -125,7 +153,7 @@ public final class StoredForms {
 
     /** Reads certified headers. Only their format is checked. */
     public static List<Receipt.Step> steps(byte[] bytes) {
-        return ReceiptForm.steps(Parsing.parse(bytes, SCHEMA.steps(), Wire.Steps.parser()));
+        return ReceiptForm.steps(STEPS.read(bytes));
     }
 
     /**
@@ -137,6 +165,6 @@ public final class StoredForms {
 
     /** Reads evidence. Signatures and limits are not checked. */
     public static Evidence evidence(byte[] bytes) {
-        return FromWire.evidence(Parsing.parse(bytes, SCHEMA.evidence(), Wire.Evidence.parser()));
+        return FromWire.evidence(EVIDENCE.read(bytes));
     }
 }

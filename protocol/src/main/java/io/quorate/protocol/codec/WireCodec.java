@@ -46,7 +46,7 @@ public final class WireCodec {
             throw new IllegalArgumentException(
                     "a " + kind.label() + " of " + bytes.length + " bytes is over its limit");
         }
-        return message(kind, Parsing.parse(bytes, limits.schema().message(kind), Wire.Envelope.parser()));
+        return message(kind, limits.reader().read(bytes));
     }
 
     private static Wire.Envelope.Builder envelope(Message message) {

@@ -1,12 +1,17 @@
 package io.quorate.protocol.types;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.protobuf.FieldLimits;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.wire.TransactionWire;
 import io.quorate.protocol.types.wire.TransactionWire.TransactionBody;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
@@ -41,13 +46,25 @@ public final class Transaction {
     private static final int FOOTPRINT_BYTES = 512;
     private static final int KEY_BYTES = 32;
     private static final int SIGNATURE_BYTES = 64;
-    private static final int BODY = TransactionWire.Transaction.BODY_FIELD_NUMBER;
-    private static final int SIGNATURE = TransactionWire.Transaction.SIGNATURE_FIELD_NUMBER;
-    private static final int OPERATION = TransactionBody.OPERATIONS_FIELD_NUMBER;
+    private static final FieldLimits FIELDS = new FieldLimits(TransactionWire.getDescriptor())
+            .bytes(MAX_EVIDENCE_BYTES, "Transaction.body")
+            .bytes(Signature.MAX_BYTES, "Transaction.signature")
+            .bytes(Hash.SIZE, "TransactionBody.chain_id")
+            .bytes(PublicKey.MAX_BYTES, "TransactionBody.sender")
+            .bytes(SALT_BYTES, "TransactionBody.salt")
+            .list(MAX_OPERATIONS, MAX_EVIDENCE_BYTES, "TransactionBody.operations");
+    private static final StrictReader<TransactionWire.Transaction> WHOLE =
+            StrictReader.of(TransactionWire.Transaction.getDefaultInstance(), FIELDS);
+    private static final StrictReader<TransactionBody> BODY =
+            StrictReader.of(TransactionBody.getDefaultInstance(), FIELDS);
+
     private static final byte[] SIGNING_DOMAIN = "quorate.transaction.v1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ID_DOMAIN = "quorate.transaction.id.v1".getBytes(StandardCharsets.US_ASCII);
 
     private final byte[] bytes;
+    private final int bodyStart;
+    private final int bodyEnd;
+    private final int signatureBytes;
     private final ChainId chain;
     private final PublicKey key;
     private final PublicKey sender;
@@ -57,24 +74,27 @@ public final class Transaction {
 
     private Transaction(byte[] bytes) {
         this.bytes = bytes;
-        FieldReader whole = reader(bytes, 0);
-        FieldReader body = whole.message(BODY);
-        int signatureBytes = whole.bytes(SIGNATURE).length;
-        whole.finish();
-        chain = new ChainId(Hash.of(body.bytes(TransactionBody.CHAIN_ID_FIELD_NUMBER)));
-        key = PublicKey.of(body.bytes(TransactionBody.SENDER_FIELD_NUMBER));
+        TransactionWire.Transaction whole = WHOLE.read(bytes);
+        byte[] encodedBody = whole.getBody().toByteArray();
+        TransactionBody body = BODY.read(encodedBody);
+        // The encoding is canonical, so the position of each field follows from the lengths.
+        bodyEnd = CodedOutputStream.computeBytesSize(TransactionWire.Transaction.BODY_FIELD_NUMBER, whole.getBody());
+        bodyStart = bodyEnd - encodedBody.length;
+        signatureBytes = whole.getSignature().size();
+
+        chain = new ChainId(Hash.of(body.getChainId().toByteArray()));
+        key = PublicKey.of(body.getSender().toByteArray());
         checkScheme(key.length(), signatureBytes);
-        if (body.bytes(TransactionBody.SALT_FIELD_NUMBER).length != SALT_BYTES) {
+        if (body.getSalt().size() != SALT_BYTES) {
             throw new IllegalArgumentException("a transaction's salt must have " + SALT_BYTES + " bytes");
         }
-        expiry = new BlockTime(body.number(TransactionBody.EXPIRY_FIELD_NUMBER));
-        operations = new Operations(bytes, body);
-        body.finish();
+        expiry = new BlockTime(body.getExpiry());
+        operations = new Operations(bytes, bodyEnd, body.getOperationsList());
         if (operations.size() != 1 && bytes.length > MAX_BYTES) {
             throw tooLong(bytes, MAX_BYTES);
         }
         sender = key.address();
-        id = new TransactionId(Sha256.hash(ID_DOMAIN, body()));
+        id = new TransactionId(Sha256.hash(ID_DOMAIN, encodedBody));
     }
 
     /**
@@ -87,10 +107,6 @@ public final class Transaction {
             throw tooLong(bytes, MAX_EVIDENCE_BYTES);
         }
         return new Transaction(bytes.clone());
-    }
-
-    private static FieldReader reader(byte[] bytes, int offset) {
-        return new FieldReader("transaction", bytes, offset, bytes.length);
     }
 
     /** A key is Ed25519's, or longer than an address, so that no key is mistaken for the address of another. */
@@ -114,26 +130,25 @@ public final class Transaction {
         private final byte[] whole;
         private final int[] offsets;
 
-        Operations(byte[] whole, FieldReader body) {
-            int[] found = new int[1];
-            int count = 0;
-            while (body.has(OPERATION)) {
-                if (count == MAX_OPERATIONS) {
-                    throw new IllegalArgumentException("a transaction has at most " + MAX_OPERATIONS + " operations");
-                }
-                if (count == found.length) {
-                    found = Arrays.copyOf(found, 2 * count);
-                }
-                found[count++] = body.position();
-                body.skip(OPERATION);
-            }
+        /** Finds the length prefix of each operation, backwards: the operations are the body's last field. */
+        Operations(byte[] whole, int bodyEnd, List<ByteString> operations) {
             this.whole = whole;
-            this.offsets = Arrays.copyOf(found, count);
+            this.offsets = new int[operations.size()];
+            int end = bodyEnd;
+            for (int index = offsets.length - 1; index >= 0; index--) {
+                offsets[index] = end - CodedOutputStream.computeBytesSizeNoTag(operations.get(index));
+                end = offsets[index] - CodedOutputStream.computeTagSize(TransactionBody.OPERATIONS_FIELD_NUMBER);
+            }
         }
 
         @Override
         public byte[] get(int index) {
-            return reader(whole, offsets[index]).bytes(OPERATION);
+            try {
+                return CodedInputStream.newInstance(whole, offsets[index], whole.length - offsets[index])
+                        .readByteArray();
+            } catch (IOException e) {
+                throw new IllegalStateException("the bytes of a transaction have changed", e);
+            }
         }
 
         @Override
@@ -190,7 +205,7 @@ public final class Transaction {
     }
 
     private byte[] body() {
-        return reader(bytes, 0).bytes(BODY);
+        return Arrays.copyOfRange(bytes, bodyStart, bodyEnd);
     }
 
     /** All bytes, signature included. The array is shared for speed: never change it. */
@@ -216,9 +231,7 @@ public final class Transaction {
 
     /** The sender's signature. */
     public Signature signature() {
-        FieldReader whole = reader(bytes, 0);
-        whole.skip(BODY);
-        return Signature.of(whole.bytes(SIGNATURE));
+        return Signature.of(Arrays.copyOfRange(bytes, bytes.length - signatureBytes, bytes.length));
     }
 
     public ChainId chain() {

@@ -5,8 +5,6 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.protocol.types.wire.TransactionWire;
 import io.quorate.protocol.types.wire.TransactionWire.TransactionResult.Failure;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -102,36 +100,6 @@ public sealed interface TransactionResult {
      * @throws IllegalArgumentException if it is malformed
      */
     static TransactionResult fromBytes(byte[] bytes) {
-        FieldReader in = new FieldReader("transaction result", bytes, 0, bytes.length);
-        TransactionId id =
-                new TransactionId(Hash.of(in.bytes(TransactionWire.TransactionResult.TRANSACTION_ID_FIELD_NUMBER)));
-        if (in.has(TransactionWire.TransactionResult.FAILURE_FIELD_NUMBER)) {
-            Failed failed = failed(id, in.message(TransactionWire.TransactionResult.FAILURE_FIELD_NUMBER));
-            // Also catches invalid UTF-8, and an index that does not fit.
-            if (!Arrays.equals(failed.toBytes(), bytes)) {
-                throw new IllegalArgumentException("a transaction result is not in canonical form");
-            }
-            return failed;
-        }
-        List<byte[]> results = new ArrayList<>();
-        while (in.has(TransactionWire.TransactionResult.RESULTS_FIELD_NUMBER)
-                && results.size() < Transaction.MAX_OPERATIONS) {
-            results.add(in.bytes(TransactionWire.TransactionResult.RESULTS_FIELD_NUMBER));
-        }
-        in.finish();
-        return new Ok(id, List.copyOf(results));
-    }
-
-    private static Failed failed(TransactionId id, FieldReader in) {
-        return new Failed(
-                id,
-                (int) in.number(Failure.OPERATION_FIELD_NUMBER),
-                new String(orEmpty(in, Failure.MODULE_FIELD_NUMBER), StandardCharsets.UTF_8),
-                new String(orEmpty(in, Failure.CODE_FIELD_NUMBER), StandardCharsets.UTF_8),
-                orEmpty(in, Failure.DETAILS_FIELD_NUMBER));
-    }
-
-    private static byte[] orEmpty(FieldReader in, int field) {
-        return in.has(field) ? in.bytes(field) : new byte[0];
+        return ResultReader.read(bytes);
     }
 }

@@ -64,7 +64,7 @@ class SnapshotContentTest {
     void aPartCannotPassAsAQuery() {
         byte[] both = HexFormat.of().parseHex("0a00" + "2200");
         assertThat(SnapshotContent.expectsReply(both)).isTrue();
-        isRefused(both, "canonical");
+        isRefused(both, "more than once");
     }
 
     @Test

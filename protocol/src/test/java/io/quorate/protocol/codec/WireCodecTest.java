@@ -182,7 +182,7 @@ class WireCodecTest {
                                 UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                         .build())
                 .build();
-        assertRefused(Wire.Envelope.newBuilder().setVoteRequest(round), "field 9 of a round is not known");
+        assertRefused(Wire.Envelope.newBuilder().setVoteRequest(round), "field 9 of quorate.wire.Round is not known");
     }
 
     @Test
@@ -224,8 +224,8 @@ class WireCodecTest {
     void aSecondBodyIsRefused() {
         byte[] request = WireCodec.encode(new Message.VoteRequest(Round.of(1, 1)));
         byte[] vote = WireCodec.encode(new Message.VoteMessage(new Samples(1).vote()));
-        assertRefused(joined(vote, vote), "more than 1 times");
-        assertRefused(joined(vote, request), "not known");
+        assertRefused(joined(vote, vote), "body occurs more than once");
+        assertRefused(joined(vote, request), "body occurs more than once");
     }
 
     @Test

@@ -5,12 +5,11 @@ import io.quorate.network.p2p.discovery.PeerBook.Reached;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.network.p2p.wire.PeerWire;
 import io.quorate.network.transport.AddressRange;
-import io.quorate.protocol.codec.MessageShape;
-import io.quorate.protocol.codec.MessageShape.Field;
-import io.quorate.protocol.codec.Parsing;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.gossip.Reputation.OperatorBan;
+import io.quorate.protocol.protobuf.FieldLimits;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.ValidatorSet;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -44,21 +43,18 @@ public final class PeerFiles implements AutoCloseable {
     /** Upper bound of the numbers, tags and lengths of one entry. */
     private static final int ENTRY_OVERHEAD = 32;
 
-    private static final MessageShape KNOWN =
-            MessageShape.of("list of peers", Field.messages(1, PeerRecord.SHAPE, MAX_RECORDS));
-    private static final MessageShape REACHED = MessageShape.of(
-            "list of peers",
-            Field.messages(
-                    1,
-                    MessageShape.of("peer", Field.bytes(1, MAX_ID_BYTES), Field.bytes(2, MAX_RANGE_BYTES)),
-                    MAX_RECORDS));
-    private static final MessageShape BANS = MessageShape.of(
-            "list of bans",
-            Field.messages(
-                    1,
-                    MessageShape.of(
-                            "ban", Field.bytes(1, MAX_ID_BYTES), Field.number(2), Field.bytes(3, MAX_MEMBER_BYTES)),
-                    Reputation.MAX_PEERS));
+    private static final FieldLimits FIELDS = PeerRecord.fieldLimits()
+            .list(MAX_RECORDS, "KnownPeers.records")
+            .list(MAX_RECORDS, "ReachedPeers.peers")
+            .list(Reputation.MAX_PEERS, "Bans.bans")
+            .bytes(MAX_ID_BYTES, "ReachedPeers.Peer.peer_id", "Bans.Ban.peer_id")
+            .bytes(MAX_RANGE_BYTES, "ReachedPeers.Peer.address_range")
+            .bytes(MAX_MEMBER_BYTES, "Bans.Ban.member");
+    private static final StrictReader<PeerWire.KnownPeers> KNOWN =
+            StrictReader.of(PeerWire.KnownPeers.getDefaultInstance(), FIELDS);
+    private static final StrictReader<PeerWire.ReachedPeers> REACHED =
+            StrictReader.of(PeerWire.ReachedPeers.getDefaultInstance(), FIELDS);
+    private static final StrictReader<PeerWire.Bans> BANS = StrictReader.of(PeerWire.Bans.getDefaultInstance(), FIELDS);
 
     private final PeerBook book;
     private final Reputation reputation;
@@ -123,21 +119,19 @@ public final class PeerFiles implements AutoCloseable {
     }
 
     private void readPeers(byte[] content) {
-        for (PeerWire.SignedPeerRecord record :
-                Parsing.parse(content, KNOWN, PeerWire.KnownPeers.parser()).getRecordsList()) {
+        for (PeerWire.SignedPeerRecord record : KNOWN.read(content).getRecordsList()) {
             book.learn(PeerRecord.fromWire(record), AddressRange.NONE); // checks the signature and the limits
         }
     }
 
     private void readReached(byte[] content) {
-        for (PeerWire.ReachedPeers.Peer peer :
-                Parsing.parse(content, REACHED, PeerWire.ReachedPeers.parser()).getPeersList()) {
+        for (PeerWire.ReachedPeers.Peer peer : REACHED.read(content).getPeersList()) {
             book.reached(new Reached(PeerIds.parse(peer.getPeerId()), new AddressRange(peer.getAddressRange())));
         }
     }
 
     private void readBans(byte[] content) {
-        reputation.restore(Parsing.parse(content, BANS, PeerWire.Bans.parser()).getBansList().stream()
+        reputation.restore(BANS.read(content).getBansList().stream()
                 .map(ban -> new OperatorBan(target(ban), ban.getUntil()))
                 .toList());
     }

@@ -13,9 +13,8 @@ import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.network.p2p.identity.PrintableText;
 import io.quorate.network.p2p.wire.PeerWire;
-import io.quorate.protocol.codec.MessageShape;
-import io.quorate.protocol.codec.MessageShape.Field;
-import io.quorate.protocol.codec.Parsing;
+import io.quorate.protocol.protobuf.FieldLimits;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;
 import java.nio.ByteBuffer;
@@ -46,15 +45,9 @@ public record PeerRecord(
     static final int MAX_RECORD_BYTES =
             64 + KEY_BYTES + MAX_ADDRESSES * MAX_ADDRESS_TEXT + ValidatorProof.MAX_BYTES + SIGNATURE_BYTES;
 
-    static final MessageShape SHAPE =
-            MessageShape.of("signed peer record", Field.bytes(1, MAX_RECORD_BYTES), Field.bytes(2, SIGNATURE_BYTES));
+    private static final StrictReader<PeerWire.PeerRecord> READER =
+            StrictReader.of(PeerWire.PeerRecord.getDefaultInstance(), fieldLimits());
 
-    private static final MessageShape BODY_SHAPE = MessageShape.of(
-            "peer record",
-            Field.bytes(1, KEY_BYTES),
-            Field.number(2),
-            Field.bytes(3, MAX_ADDRESS_TEXT, MAX_ADDRESSES),
-            Field.message(4, ValidatorProof.SHAPE));
     private static final byte[] DOMAIN = "quorate.node.record.v1\0".getBytes(StandardCharsets.US_ASCII);
 
     public PeerRecord {
@@ -105,8 +98,7 @@ public record PeerRecord(
      * @throws IllegalArgumentException if it is malformed
      */
     static PeerRecord fromWire(PeerWire.SignedPeerRecord signed) {
-        PeerWire.PeerRecord wire =
-                Parsing.parse(signed.getRecord().toByteArray(), BODY_SHAPE, PeerWire.PeerRecord.parser());
+        PeerWire.PeerRecord wire = READER.read(signed.getRecord().toByteArray());
         if (wire.getNodeKey().size() != KEY_BYTES || signed.getSignature().size() != SIGNATURE_BYTES) {
             throw new IllegalArgumentException("a peer record's key or signature is not Ed25519");
         }
@@ -161,5 +153,14 @@ public record PeerRecord(
 
     private static String withoutPeer(Multiaddr address) {
         return new Multiaddr(address.protocol(), address.host(), address.port(), Optional.empty()).toString();
+    }
+
+    /** The limits of a record and of its signed form. */
+    static FieldLimits fieldLimits() {
+        return ValidatorProof.fieldLimits()
+                .bytes(MAX_RECORD_BYTES, "SignedPeerRecord.record")
+                .bytes(SIGNATURE_BYTES, "SignedPeerRecord.signature")
+                .bytes(KEY_BYTES, "PeerRecord.node_key")
+                .list(MAX_ADDRESSES, MAX_ADDRESS_TEXT, "PeerRecord.addresses");
     }
 }

@@ -4,9 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.network.p2p.wire.PeerWire;
-import io.quorate.protocol.codec.MessageShape;
-import io.quorate.protocol.codec.MessageShape.Field;
-import io.quorate.protocol.codec.Parsing;
+import io.quorate.protocol.protobuf.StrictReader;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,8 +19,9 @@ public record PeersMessage(List<PeerRecord> records, Optional<Hash> lookup) {
 
     static final int MAX_RECORDS = 64;
 
-    private static final MessageShape SHAPE = MessageShape.of(
-            "peers message", Field.messages(1, PeerRecord.SHAPE, MAX_RECORDS), Field.bytes(2, Hash.SIZE));
+    private static final StrictReader<PeerWire.Peers> READER = StrictReader.of(
+            PeerWire.Peers.getDefaultInstance(),
+            PeerRecord.fieldLimits().list(MAX_RECORDS, "Peers.records").bytes(Hash.SIZE, "Peers.lookup"));
 
     public PeersMessage {
         records = List.copyOf(records);
@@ -58,7 +57,7 @@ public record PeersMessage(List<PeerRecord> records, Optional<Hash> lookup) {
      * @throws IllegalArgumentException if it is malformed
      */
     static PeersMessage decode(byte[] bytes) {
-        PeerWire.Peers wire = Parsing.parse(bytes, SHAPE, PeerWire.Peers.parser());
+        PeerWire.Peers wire = READER.read(bytes);
         return new PeersMessage(
                 wire.getRecordsList().stream().map(PeerRecord::fromWire).toList(),
                 wire.getLookup().isEmpty()

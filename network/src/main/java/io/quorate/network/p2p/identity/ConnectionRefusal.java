@@ -1,9 +1,8 @@
 package io.quorate.network.p2p.identity;
 
 import io.quorate.network.p2p.wire.PeerWire;
-import io.quorate.protocol.codec.MessageShape;
-import io.quorate.protocol.codec.MessageShape.Field;
-import io.quorate.protocol.codec.Parsing;
+import io.quorate.protocol.protobuf.FieldLimits;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.PeerFault;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,8 +19,8 @@ public record ConnectionRefusal(Cause cause, Duration ban, Optional<PeerFault> f
     /** Generous, because the refusal of a peer with another protocol version must not count as a fault. */
     public static final int MAX_BYTES = 256;
 
-    private static final MessageShape SHAPE =
-            MessageShape.of("refusal", Field.number(1), Field.number(2), Field.number(3));
+    private static final StrictReader<PeerWire.Refusal> READER =
+            StrictReader.of(PeerWire.Refusal.getDefaultInstance(), new FieldLimits(PeerWire.getDescriptor()));
 
     /** The names are those of {@code peer.proto}. */
     public enum Cause {
@@ -87,7 +86,7 @@ public record ConnectionRefusal(Cause cause, Duration ban, Optional<PeerFault> f
     /** Never fails: a peer with another protocol version may refuse before its hello. Unknown content is {@code OTHER}. */
     public static ConnectionRefusal decode(byte[] bytes) {
         try {
-            PeerWire.Refusal wire = Parsing.parse(bytes, SHAPE, PeerWire.Refusal.parser());
+            PeerWire.Refusal wire = READER.read(bytes);
             return new ConnectionRefusal(
                     Cause.valueOf(wire.getCause().name()),
                     Duration.ofSeconds(Integer.toUnsignedLong(wire.getBanSeconds())),

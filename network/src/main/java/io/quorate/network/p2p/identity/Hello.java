@@ -9,10 +9,9 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.p2p.wire.PeerWire;
-import io.quorate.protocol.codec.MessageShape;
-import io.quorate.protocol.codec.MessageShape.Field;
-import io.quorate.protocol.codec.Parsing;
 import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.protobuf.FieldLimits;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
@@ -44,23 +43,23 @@ public record Hello(
     private static final int MAX_PORT = 65_535;
     private static final int VERSION_TAG =
             PeerWire.Hello.PROTOCOL_VERSION_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_VARINT;
-    private static final MessageShape SHAPE = MessageShape.of(
-            "hello",
-            Field.number(1),
-            Field.bytes(2, Hash.SIZE),
-            Field.number(3),
-            Field.number(4),
-            Field.bytes(5, MAX_TEXT),
-            Field.bytes(6, MAX_TEXT),
-            Field.message(7, ValidatorProof.SHAPE));
+    private static final StrictReader<PeerWire.Hello> READER = StrictReader.of(
+            PeerWire.Hello.getDefaultInstance(),
+            ValidatorProof.fieldLimits()
+                    .bytes(Hash.SIZE, "Hello.chain_id")
+                    .bytes(MAX_TEXT, "Hello.software", "Hello.name"));
 
     /** A validator's statement that it runs at a peer: its signature over domain tag, chain id and peer id. */
     public record ValidatorProof(PublicKey key, Signature signature) {
         /** Maximum encoded length: each field has 3 bytes of tag and length. */
         public static final int MAX_BYTES = 2 * 3 + PublicKey.MAX_BYTES + Signature.MAX_BYTES;
 
-        public static final MessageShape SHAPE = MessageShape.of(
-                "validator proof", Field.bytes(1, PublicKey.MAX_BYTES), Field.bytes(2, Signature.MAX_BYTES));
+        /** The limits of a proof, for the messages that contain one. */
+        public static FieldLimits fieldLimits() {
+            return new FieldLimits(PeerWire.getDescriptor())
+                    .bytes(PublicKey.MAX_BYTES, "ValidatorProof.key")
+                    .bytes(Signature.MAX_BYTES, "ValidatorProof.signature");
+        }
 
         public static ValidatorProof sign(Signer validator, ChainId chain, PeerId peer) {
             return new ValidatorProof(validator.publicKey(), validator.sign(SigningBytes.of(chain, peer)));
@@ -148,7 +147,7 @@ public record Hello(
      * @throws IllegalArgumentException with a reason, if the bytes are malformed
      */
     public static Hello decode(byte[] bytes) {
-        PeerWire.Hello wire = Parsing.parse(bytes, SHAPE, PeerWire.Hello.parser());
+        PeerWire.Hello wire = READER.read(bytes);
         if (wire.getListenPort() < 1 || wire.getListenPort() > MAX_PORT) {
             throw new IllegalArgumentException("invalid listen port in a hello");
         }

@@ -6,7 +6,7 @@ import io.quorate.protocol.codec.wire.Wire;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class MessageShapeTest {
+class WireFieldsTest {
     /** Each list is within its own limit. Parsed, ten megabytes of such items exhaust a heap of 256 MB. */
     @Test
     void aReceiptOfTooManyTinyItemsIsRefusedBeforeItIsParsed() {

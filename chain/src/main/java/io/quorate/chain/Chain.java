@@ -136,7 +136,7 @@ public final class Chain implements Application {
 
     @Override
     public Optional<Rejection> unsupported(ReadableState state) {
-        return modules.unsupported(state).map(Chain::upgradeRequired);
+        return modules.unsupported(state);
     }
 
     /**
@@ -144,7 +144,7 @@ public final class Chain implements Application {
      * {@link #tryUpgrade} has failed. Empty if neither is the case.
      */
     public Optional<Rejection> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
-        return modules.unsupported(state, upgrade).map(Chain::upgradeRequired);
+        return modules.unsupported(state, upgrade);
     }
 
     /**
@@ -158,12 +158,9 @@ public final class Chain implements Application {
         return modules.tryUpgrade(state, upgrade);
     }
 
-    private static Rejection upgradeRequired(String remedy) {
-        return new Rejection(RejectionCode.UPGRADE_REQUIRED, remedy);
-    }
-
     private Rejection missingModule(ReadableState state) {
-        return unsupported(state).orElseGet(() -> upgradeRequired("this node lacks a module"));
+        return unsupported(state)
+                .orElseGet(() -> new Rejection(RejectionCode.UPGRADE_REQUIRED, "this node lacks a module"));
     }
 
     /**

@@ -10,10 +10,13 @@ public interface ModuleSource {
     /** The code of exactly this version and jar; empty if this node lacks it. */
     Optional<ChainModule<?, ?, ?, ?>> find(ModuleSpec spec);
 
-    /** Why this node cannot use a module although it has the jar, as one line; empty if it can, or lacks the jar. */
-    default Optional<String> defect(ModuleSpec spec) {
-        return Optional.empty();
-    }
+    /**
+     * Checks the jar of a module. Does nothing if this node lacks the jar.
+     *
+     * @throws IllegalArgumentException with one line for the operator, if this node has the jar but cannot use the
+     *     module
+     */
+    default void checkJar(ModuleSpec spec) {}
 
     /** A source of the same code that shares no loaded class of a jar with this one. It loads nothing yet. */
     default ModuleSource withNewClassLoaders() {

@@ -5,6 +5,7 @@ import io.quorate.chain.LoadedModules.Revision;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.GovernanceFailures;
 import io.quorate.chain.governance.Upgrades;
+import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Table;
@@ -15,6 +16,8 @@ import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +30,8 @@ import java.util.Optional;
  * could meet a class that a stack overflow has just left unusable, before its class loader is discarded.
  */
 final class ModuleVersions {
+    private static final String INSTALL_RELEASE = "install a release of Quorate that has it, and restart the node";
+
     private final ChainRules rules;
     private final LoadedModules executing;
     private final LoadedModules reading;
@@ -36,7 +41,14 @@ final class ModuleVersions {
 
     private volatile Optional<FailedTrial> failedTrial = Optional.empty();
 
-    private record FailedTrial(GovernanceProto.Upgrade upgrade, String reason) {}
+    private record FailedTrial(GovernanceProto.Upgrade upgrade, String code) {
+        Rejection rejection() {
+            return new Rejection(
+                    RejectionCode.UPGRADE_REQUIRED,
+                    "a trial migration of upgrade " + upgrade.getName() + " failed with " + code
+                            + ": cancel it by a proposal with --cancel-upgrade, and propose a corrected one");
+        }
+    }
 
     ModuleVersions(ChainRules rules, ModuleSource source, ModuleErrors errors) {
         Revision genesis = new Revision(0, ByteString.EMPTY, rules.genesis().modules());
@@ -71,7 +83,7 @@ final class ModuleVersions {
             return cached;
         }
         Revision revision = new Revision(stored.getRevision(), stored.getDigest(), configuration.modules());
-        if (missing(code, revision.specs()).isPresent()) {
+        if (missing(code.source(), revision.specs()).isPresent()) {
             return Optional.empty();
         }
         Router router = code.router(revision);
@@ -84,26 +96,28 @@ final class ModuleVersions {
     }
 
     /** Why this node cannot execute the block after a state. */
-    Optional<String> unsupported(ReadableState state) {
+    Optional<Rejection> unsupported(ReadableState state) {
         Configuration configuration = new Configuration(rules.genesis(), state);
-        return unknownProtocol(configuration.protocolVersion())
-                .or(() -> forBlock(state).isPresent() ? Optional.empty() : missing(executing, configuration.modules()))
-                .map(need -> "the chain needs " + need)
+        return checkProtocol("the chain", configuration.protocolVersion())
+                .or(() -> forBlock(state).isPresent()
+                        ? Optional.empty()
+                        : checkModules("the chain", executing, configuration.modules()))
                 .or(() -> due(state).flatMap(upgrade -> lacks(executing, state, upgrade)));
     }
 
     /** Why this node is not ready for an upgrade: it lacks code, or the latest trial has failed. */
-    Optional<String> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
+    Optional<Rejection> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
         return lacks(reading, state, upgrade)
                 .or(() -> failedTrial
                         .filter(trial -> trial.upgrade().equals(upgrade))
-                        .map(FailedTrial::reason));
+                        .map(FailedTrial::rejection));
     }
 
-    private Optional<String> lacks(LoadedModules code, ReadableState state, GovernanceProto.Upgrade upgrade) {
-        return unknownProtocol(upgrade.getProtocolVersion())
-                .or(() -> missing(code, new Configuration(rules.genesis(), state).modulesAfter(upgrade)))
-                .map(need -> "upgrade " + upgrade.getName() + " needs " + need);
+    private Optional<Rejection> lacks(LoadedModules code, ReadableState state, GovernanceProto.Upgrade upgrade) {
+        String neededBy = "upgrade " + upgrade.getName();
+        return checkProtocol(neededBy, upgrade.getProtocolVersion())
+                .or(() ->
+                        checkModules(neededBy, code, new Configuration(rules.genesis(), state).modulesAfter(upgrade)));
     }
 
     /** Runs the migrations of an upgrade, and discards their changes. Returns whether they succeeded. */
@@ -111,17 +125,15 @@ final class ModuleVersions {
         if (lacks(reading, state, upgrade).isPresent()) {
             return false;
         }
-        Optional<String> failure;
+        Optional<FailedTrial> failed;
         try {
-            failure = migrate(reading, new ExecutionScope(state, new WorkMeter(Chain.MAX_BLOCK_WORK)), upgrade);
+            failed = migrate(reading, new ExecutionScope(state, new WorkMeter(Chain.MAX_BLOCK_WORK)), upgrade)
+                    .map(failure -> new FailedTrial(upgrade, failure.code()));
         } catch (VirtualMachineError e) {
-            failure = Optional.of(e.getClass().getSimpleName());
+            failed = Optional.of(new FailedTrial(upgrade, e.getClass().getSimpleName()));
         }
-        failedTrial = failure.map(code -> new FailedTrial(
-                upgrade,
-                "a trial migration of upgrade " + upgrade.getName() + " failed with " + code
-                        + ": cancel it by a proposal with --cancel-upgrade, and propose a corrected one"));
-        return failure.isEmpty();
+        failedTrial = failed;
+        return failed.isEmpty();
     }
 
     private static Optional<GovernanceProto.Upgrade> due(ReadableState state) {
@@ -130,24 +142,36 @@ final class ModuleVersions {
                 .map(GovernanceProto.UpgradePlan::getUpgrade);
     }
 
-    private static Optional<String> unknownProtocol(int version) {
+    private static Optional<Rejection> checkProtocol(String neededBy, int version) {
         return version <= Configuration.PROTOCOL_VERSION
                 ? Optional.empty()
-                : Optional.of("protocol version " + version
-                        + ": install a release of Quorate that has it, and restart the node");
+                : Rejection.because(
+                        RejectionCode.UPGRADE_REQUIRED,
+                        neededBy + " needs protocol version " + version + ": " + INSTALL_RELEASE);
     }
 
-    private static Optional<String> missing(LoadedModules code, List<ModuleSpec> specs) {
+    private static Optional<Rejection> checkModules(String neededBy, LoadedModules code, List<ModuleSpec> specs) {
         ModuleSource source = code.source();
-        return specs.stream()
-                .filter(spec -> source.find(spec).isEmpty())
-                .findFirst()
-                .map(spec -> "version " + spec.version() + " of module " + spec.name() + ": "
-                        + source.defect(spec)
-                                .or(() -> spec.jar()
-                                        .map(jar -> "restart the node with --module and the jar with SHA-256 "
-                                                + jar.hash()))
-                                .orElse("install a release of Quorate that has it, and restart the node"));
+        return missing(source, specs)
+                .map(spec -> new Rejection(
+                        RejectionCode.UPGRADE_REQUIRED,
+                        neededBy + " needs version " + spec.version() + " of module " + spec.name() + ": "
+                                + advice(source, spec)));
+    }
+
+    private static Optional<ModuleSpec> missing(ModuleSource source, List<ModuleSpec> specs) {
+        return specs.stream().filter(spec -> source.find(spec).isEmpty()).findFirst();
+    }
+
+    private static String advice(ModuleSource source, ModuleSpec missing) {
+        try {
+            source.checkJar(missing);
+        } catch (IllegalArgumentException e) {
+            return String.valueOf(e.getMessage());
+        }
+        return missing.jar()
+                .map(jar -> "restart the node with --module and the jar with SHA-256 " + jar.hash())
+                .orElse(INSTALL_RELEASE);
     }
 
     /**
@@ -162,9 +186,9 @@ final class ModuleVersions {
         }
         GovernanceProto.Upgrade upgrade = due.get();
         ExecutionScope scope = new ExecutionScope(state, new WorkMeter(Chain.MAX_BLOCK_WORK));
-        Optional<String> failure = migrate(executing, scope, upgrade);
+        Optional<Failure> failure = migrate(executing, scope, upgrade);
         if (failure.isPresent()) {
-            events.add(Upgrades.abandon(state, upgrade.getName(), failure.get()));
+            events.add(Upgrades.abandon(state, upgrade.getName(), failure.get().code()));
         } else {
             scope.state().applyTo(state);
             events.addAll(scope.events());
@@ -172,18 +196,18 @@ final class ModuleVersions {
         return scope.meter().used();
     }
 
-    /** Applies an upgrade to a scope. Returns the code of the failure, if any; the scope must then be discarded. */
-    private Optional<String> migrate(LoadedModules code, ExecutionScope scope, GovernanceProto.Upgrade upgrade) {
+    /** Applies an upgrade to a scope. Returns the failure, if any; the scope must then be discarded. */
+    private Optional<Failure> migrate(LoadedModules code, ExecutionScope scope, GovernanceProto.Upgrade upgrade) {
         try {
             scope.events().add(install(code, scope, upgrade));
             return Optional.empty();
         } catch (RejectedException e) {
-            return Optional.of(e.failure().code());
+            return Optional.of(e.failure());
         } catch (WorkMeter.ExhaustedException e) {
-            return Optional.of(ChainFailures.WORK_LIMIT_EXCEEDED.code());
+            return Optional.of(ChainFailures.WORK_LIMIT_EXCEEDED.with(Chain.MAX_BLOCK_WORK));
         } catch (IllegalArgumentException e) {
             scope.rethrowReadFailure();
-            return Optional.of(GovernanceFailures.INVALID_SETTINGS.code());
+            return Optional.of(GovernanceFailures.INVALID_SETTINGS.with());
         }
     }
 

@@ -25,9 +25,9 @@ record PolicyEvaluation(
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     Approval result() {
-        Optional<String> mismatch = subjectMismatch();
+        Optional<Approval> mismatch = subjectMismatch();
         if (mismatch.isPresent()) {
-            return unmet(Demand.SUBJECT, mismatch.get(), false);
+            return mismatch.get();
         }
         Optional<Instant> end = signed.request().validUntil().map(PolicyEvaluation::instant);
         if (end.isPresent() && !expected.now().isBefore(end.get())) {
@@ -60,22 +60,27 @@ record PolicyEvaluation(
     }
 
     /** The name must match too. Otherwise an opener could add a back door as {@code NOTES.txt}, and ship it as the release. */
-    private Optional<String> subjectMismatch() {
+    private Optional<Approval> subjectMismatch() {
         List<RequestSubject> subjects = signed.request().subjects();
         if (expected.subjects().isEmpty() && !subjects.isEmpty()) {
-            return Optional.of("the request has subjects, and none was given to compare with them");
+            return Optional.of(
+                    unmet(Demand.SUBJECT, "the request has subjects, and none was given to compare with them", false));
         }
         for (RequestSubject given : expected.subjects()) {
             Optional<RequestSubject> named = subjects.stream()
                     .filter(subject -> subject.name().equals(given.name()))
                     .findFirst();
             if (named.isEmpty()) {
-                return Optional.of("the request has no subject named " + Quoted.of(given.name()));
+                return Optional.of(
+                        unmet(Demand.SUBJECT, "the request has no subject named " + Quoted.of(given.name()), false));
             }
             if (!named.get().equals(given)) {
-                return Optional.of(Quoted.of(given.name()) + " has the digest sha256:"
-                        + given.sha256().toHex() + ", but the request is for sha256:"
-                        + named.get().sha256().toHex());
+                return Optional.of(unmet(
+                        Demand.SUBJECT,
+                        Quoted.of(given.name()) + " has the digest sha256:"
+                                + given.sha256().toHex() + ", but the request is for sha256:"
+                                + named.get().sha256().toHex(),
+                        false));
             }
         }
         return Optional.empty();

@@ -149,8 +149,8 @@ final class MemoryChain {
         for (long millis = System.currentTimeMillis(); System.currentTimeMillis() == millis; ) {
             Thread.onSpinWait();
         }
-        Divergence.between(first, valid(block.get()), chain.schemas()).ifPresent(difference -> {
-            throw new AssertionError("a module is not deterministic: in block " + at + " " + difference);
+        Divergence.between(at, first, valid(block.get()), chain.schemas()).ifPresent(violation -> {
+            throw new AssertionError("a module is not deterministic: " + violation.getMessage());
         });
         if (exceptions.containsKey("beginBlock")) {
             throw new AssertionError("beginBlock failed in block " + at, exceptions.get("beginBlock"));

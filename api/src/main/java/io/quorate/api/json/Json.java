@@ -128,7 +128,8 @@ public final class Json {
                 check(path + "[" + i + "]", value.get(i), list.item(), strict, problems);
             }
         } else {
-            schema.problem(value).ifPresent(problem -> problems.add((path.isEmpty() ? "it " : path + ": ") + problem));
+            schema.problem(value)
+                    .ifPresent(problem -> problems.add((path.isEmpty() ? "it " : path + ": ") + problem.text()));
         }
     }
 }

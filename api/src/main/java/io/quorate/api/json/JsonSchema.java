@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The type of a JSON value. It produces the JSON schema for the documentation and validates received values. Immutable. */
 public sealed interface JsonSchema {
@@ -33,8 +34,30 @@ public sealed interface JsonSchema {
     /** The JSON schema. */
     ObjectNode toSchema();
 
-    /** Why a value is invalid, as text to put after its name; empty if it is valid. */
-    Optional<String> problem(JsonNode value);
+    /** Where and why a value is invalid; empty if it is valid. */
+    Optional<Mismatch> problem(JsonNode value);
+
+    /**
+     * The first part of a value that does not fit its schema.
+     *
+     * @param path the steps from the value to that part, such as {@code [2]} and {@code .name}; empty for the whole
+     *     value
+     * @param reason what is wrong there, such as "must be a string"
+     */
+    record Mismatch(List<String> path, String reason) {
+        private static Optional<Mismatch> of(String reason) {
+            return Optional.of(new Mismatch(List.of(), reason));
+        }
+
+        private Mismatch within(String step) {
+            return new Mismatch(Stream.concat(Stream.of(step), path.stream()).toList(), reason);
+        }
+
+        /** The text to put after the value's name. */
+        public String text() {
+            return path.isEmpty() ? reason : String.join(" ", path) + " " + reason;
+        }
+    }
 
     /** A string. */
     record Text(int min, int max) implements JsonSchema {
@@ -48,22 +71,22 @@ public sealed interface JsonSchema {
         }
 
         @Override
-        public Optional<String> problem(JsonNode value) {
+        public Optional<Mismatch> problem(JsonNode value) {
             if (!value.isTextual()) {
-                return Optional.of("must be a string");
+                return Mismatch.of("must be a string");
             }
             String text = value.textValue();
             int characters = text.codePointCount(0, text.length());
             if (characters > max) {
-                return Optional.of("must have at most " + max + " characters");
+                return Mismatch.of("must have at most " + max + " characters");
             }
             if (characters < min) {
-                return Optional.of("must have at least " + min + " characters");
+                return Mismatch.of("must have at least " + min + " characters");
             }
             // A lone surrogate has no UTF-8 encoding, so the node would sign a different text than the client sent.
             return StandardCharsets.UTF_8.newEncoder().canEncode(text)
                     ? Optional.empty()
-                    : Optional.of("is not well-formed Unicode");
+                    : Mismatch.of("is not well-formed Unicode");
         }
     }
 
@@ -79,15 +102,15 @@ public sealed interface JsonSchema {
         }
 
         @Override
-        public Optional<String> problem(JsonNode value) {
+        public Optional<Mismatch> problem(JsonNode value) {
             if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-                return Optional.of("must be an integer");
+                return Mismatch.of("must be an integer");
             }
             long number = value.longValue();
             if (number >= min && number <= max) {
                 return Optional.empty();
             }
-            return Optional.of(
+            return Mismatch.of(
                     max == Long.MAX_VALUE ? "must be at least " + min : "must be between " + min + " and " + max);
         }
     }
@@ -104,16 +127,16 @@ public sealed interface JsonSchema {
         }
 
         @Override
-        public Optional<String> problem(JsonNode value) {
+        public Optional<Mismatch> problem(JsonNode value) {
             String text = value.isTextual() ? value.textValue() : "0";
             if (text.length() % 2 != 0 || !isHex(text)) {
-                return Optional.of("must be a string of hexadecimal digits, two per byte, without 0x");
+                return Mismatch.of("must be a string of hexadecimal digits, two per byte, without 0x");
             }
             int bytes = text.length() / 2;
             if (bytes >= minBytes && bytes <= maxBytes) {
                 return Optional.empty();
             }
-            return Optional.of(
+            return Mismatch.of(
                     minBytes == maxBytes
                             ? "must have " + 2 * minBytes + " hexadecimal digits, not " + text.length()
                             : "must have " + minBytes + " to " + maxBytes + " bytes, not " + bytes);
@@ -146,10 +169,10 @@ public sealed interface JsonSchema {
         }
 
         @Override
-        public Optional<String> problem(JsonNode value) {
+        public Optional<Mismatch> problem(JsonNode value) {
             return value.isTextual() && words.contains(value.textValue())
                     ? Optional.empty()
-                    : Optional.of("must be one of "
+                    : Mismatch.of("must be one of "
                             + words.stream().map(word -> '"' + word + '"').collect(Collectors.joining(", ")));
         }
     }
@@ -167,18 +190,18 @@ public sealed interface JsonSchema {
         }
 
         @Override
-        public Optional<String> problem(JsonNode value) {
+        public Optional<Mismatch> problem(JsonNode value) {
             if (!value.isArray()) {
-                return Optional.of("must be an array");
+                return Mismatch.of("must be an array");
             }
             if (value.size() < min || value.size() > max) {
-                return Optional.of("must have " + min + " to " + max + " items, not " + value.size());
+                return Mismatch.of("must have " + min + " to " + max + " items, not " + value.size());
             }
             for (int i = 0; i < value.size(); i++) {
-                Optional<String> problem = item.problem(value.get(i));
+                Optional<Mismatch> problem = item.problem(value.get(i));
                 if (problem.isPresent()) {
                     int at = i;
-                    return problem.map(words -> "[" + at + "] " + words);
+                    return problem.map(found -> found.within("[" + at + "]"));
                 }
             }
             return Optional.empty();
@@ -210,13 +233,13 @@ public sealed interface JsonSchema {
         }
 
         @Override
-        public Optional<String> problem(JsonNode value) {
+        public Optional<Mismatch> problem(JsonNode value) {
             if (!value.isObject()) {
-                return Optional.of("must be an object");
+                return Mismatch.of("must be an object");
             }
             for (var field : value.properties()) {
                 if (members.stream().noneMatch(member -> member.name().equals(field.getKey()))) {
-                    return Optional.of("has an unknown member \"" + QuotedName.shown(field.getKey()) + "\": expected "
+                    return Mismatch.of("has an unknown member \"" + QuotedName.shown(field.getKey()) + "\": expected "
                             + members.stream().map(Parameter::name).collect(Collectors.joining(", ")));
                 }
             }
@@ -224,12 +247,12 @@ public sealed interface JsonSchema {
                 JsonNode found = value.path(member.name());
                 boolean absent = found.isMissingNode() || (found.isNull() && !member.required());
                 if (absent && member.required()) {
-                    return Optional.of("is missing \"" + member.name() + "\"");
+                    return Mismatch.of("is missing \"" + member.name() + "\"");
                 }
-                Optional<String> problem =
+                Optional<Mismatch> problem =
                         absent ? Optional.empty() : member.jsonSchema().problem(found);
                 if (problem.isPresent()) {
-                    return problem.map(words -> "." + member.name() + " " + words);
+                    return problem.map(inner -> inner.within("." + member.name()));
                 }
             }
             return Optional.empty();
@@ -244,7 +267,7 @@ public sealed interface JsonSchema {
         }
 
         @Override
-        public Optional<String> problem(JsonNode value) {
+        public Optional<Mismatch> problem(JsonNode value) {
             boolean fits = switch (type) {
                 case "boolean" -> value.isBoolean();
                 case "array" -> value.isArray();
@@ -252,7 +275,7 @@ public sealed interface JsonSchema {
             };
             return fits
                     ? Optional.empty()
-                    : Optional.of("must be " + (type.equals("boolean") ? "true or false" : "an " + type));
+                    : Mismatch.of("must be " + (type.equals("boolean") ? "true or false" : "an " + type));
         }
     }
 
@@ -264,7 +287,7 @@ public sealed interface JsonSchema {
         }
 
         @Override
-        public Optional<String> problem(JsonNode value) {
+        public Optional<Mismatch> problem(JsonNode value) {
             return Optional.empty();
         }
     }

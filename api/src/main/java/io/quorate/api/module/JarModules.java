@@ -43,13 +43,14 @@ final class JarModules implements ModuleSource {
     }
 
     @Override
-    public synchronized Optional<String> defect(ModuleSpec spec) {
-        return jarOf(spec)
-                .filter(jar -> find(spec).isEmpty())
-                .map(jar -> broken.getOrDefault(
-                        jar,
-                        "the schema of module " + spec.name() + " that the chain names differs from that in "
-                                + jar.file()));
+    public synchronized void checkJar(ModuleSpec spec) {
+        Optional<ModuleJar> jar = jarOf(spec);
+        if (jar.isPresent() && find(spec).isEmpty()) {
+            throw new IllegalArgumentException(broken.getOrDefault(
+                    jar.get(),
+                    "the schema of module " + spec.name() + " that the chain names differs from that in "
+                            + jar.get().file()));
+        }
     }
 
     private Optional<ModuleJar> jarOf(ModuleSpec spec) {

@@ -48,9 +48,8 @@ public final class LoadedChain {
         for (ModuleSpec spec : genesis.modules()) {
             if (spec.jar().isPresent() && modules.find(spec).isEmpty()) {
                 Hash hash = spec.jar().get().hash();
-                throw modules.defect(spec)
-                        .map(IllegalArgumentException::new)
-                        .orElseGet(() -> missing(genesis, spec, hash, jars));
+                modules.checkJar(spec);
+                throw missing(genesis, spec, hash, jars);
             }
         }
         return new LoadedChain(genesis, modules);

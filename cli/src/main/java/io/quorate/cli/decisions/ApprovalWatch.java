@@ -20,15 +20,13 @@ final class ApprovalWatch {
     }
 
     /** Why a later receipt may still be approved; empty if this one is approved, or none ever will be. */
-    Optional<String> pending(Receipt receipt) {
+    Optional<Approval.NotMet> pending(Receipt receipt) {
         Approval approval = verifier.verify(receipt, expected.get());
         if (approval instanceof Approval.Unproven unproven) {
             throw new IllegalStateException("a verified receipt was refused: " + unproven.refusal());
         }
         latest = Optional.of(approval);
-        return approval instanceof Approval.NotMet unmet && unmet.pending()
-                ? Optional.of(unmet.reason())
-                : Optional.empty();
+        return approval instanceof Approval.NotMet unmet && unmet.pending() ? Optional.of(unmet) : Optional.empty();
     }
 
     /** The verdict on the last receipt that showed the decision. */

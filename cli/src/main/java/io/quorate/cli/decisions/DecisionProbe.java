@@ -9,6 +9,7 @@ import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
 import io.quorate.client.AccessException;
+import io.quorate.client.Approval;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.modules.decisions.Decision;
@@ -33,7 +34,7 @@ record DecisionProbe(
         String topic,
         boolean needsReceipt,
         Optional<ReceiptTrust> verifier,
-        Optional<Function<Receipt, Optional<String>>> pending)
+        Optional<Function<Receipt, Optional<Approval.NotMet>>> pending)
         implements DecisionWait.Poller {
     private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node's receipt is for an older state";
@@ -134,7 +135,7 @@ record DecisionProbe(
             return new DecisionWait.Waiting(decision, unopened());
         }
         Optional<String> reason = pending.isPresent()
-                ? pending.get().apply(receipt)
+                ? pending.get().apply(receipt).map(Approval.NotMet::reason)
                 : Optional.of(progress(decision.get()))
                         .filter(unused -> !decision.get().opened().status().isClosed());
         return reason.isPresent()

@@ -86,7 +86,9 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
         return problem -> {
             if (!process.isAlive() || System.nanoTime() > end) {
                 throw OperatorException.failure("the demonstration failed at " + name() + ": "
-                        + process.exitMessage().orElse(what + ": " + problem));
+                        + process.unexpectedExit()
+                                .map(OperatorException::getMessage)
+                                .orElse(what + ": " + problem));
             }
             TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
         };

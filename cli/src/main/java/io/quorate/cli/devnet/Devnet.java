@@ -183,7 +183,7 @@ final class Devnet implements AutoCloseable {
     List<String> exitMessages() {
         List<String> lines = new ArrayList<>();
         for (ValidatorProcess validator : validators) {
-            validator.exitMessage().ifPresent(lines::add);
+            validator.unexpectedExit().map(OperatorException::getMessage).ifPresent(lines::add);
         }
         return isClosed() ? List.of() : lines;
     }

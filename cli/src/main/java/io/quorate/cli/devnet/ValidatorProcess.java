@@ -139,9 +139,9 @@ final class ValidatorProcess {
     void awaitReady() throws InterruptedException {
         long end = System.nanoTime() + START_TIMEOUT.toNanos();
         while (System.nanoTime() < end) {
-            Optional<String> dead = exitMessage();
+            Optional<OperatorException> dead = unexpectedExit();
             if (dead.isPresent()) {
-                throw OperatorException.failure(dead.get());
+                throw dead.get();
             }
             // Another process may have taken the port in the meantime, and would answer instead.
             if (isListening() && isResponding()) {
@@ -171,14 +171,14 @@ final class ValidatorProcess {
         }
     }
 
-    /** A message if the validator has exited unexpectedly. Returned only once. */
-    Optional<String> exitMessage() {
+    /** The error to report if the validator has exited unexpectedly. Returned only once. */
+    Optional<OperatorException> unexpectedExit() {
         if (exitReported || process.isAlive()) {
             return Optional.empty();
         }
         exitReported = true;
-        return Optional.of(name + " stopped with exit status " + process.exitValue() + "; last log line: " + lastLine()
-                + " (log: " + log + ")");
+        return Optional.of(OperatorException.failure(name + " stopped with exit status " + process.exitValue()
+                + "; last log line: " + lastLine() + " (log: " + log + ")"));
     }
 
     private String lastLine() {

@@ -145,26 +145,35 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
                         && electors.groups().equals(Groups.of(asked));
     }
 
+    /** One of the rules, in the order in which they are compared. */
+    public enum Part {
+        ELECTORATE,
+        QUORUM,
+        WEIGHTING,
+        /** Whether the ballot is open or secret. */
+        BALLOT,
+        DEADLINE
+    }
+
     /**
      * Compares these rules with those that a decision would have if it were opened as asked, apart from the weights.
      *
-     * @return the first rule that differs: {@code electorate}, {@code quorum}, {@code weighting}, {@code ballot} (open or
-     *     secret) or {@code deadline}; empty if none does
+     * @return the first rule that differs; empty if none does
      */
-    public Optional<String> firstDifference(DecisionRules asked) {
+    public Optional<Part> firstDifference(DecisionRules asked) {
         if (!hasElectorate(asked.electorate())) {
-            return Optional.of("electorate");
+            return Optional.of(Part.ELECTORATE);
         }
         if (quorum != asked.quorum()) {
-            return Optional.of("quorum");
+            return Optional.of(Part.QUORUM);
         }
         if (weighting != asked.weighting()) {
-            return Optional.of("weighting");
+            return Optional.of(Part.WEIGHTING);
         }
         if (isSecret() != (asked.ballot() instanceof BallotRule.Secret)) {
-            return Optional.of("ballot");
+            return Optional.of(Part.BALLOT);
         }
-        return ballot.equals(asked.ballot()) ? Optional.empty() : Optional.of("deadline");
+        return ballot.equals(asked.ballot()) ? Optional.empty() : Optional.of(Part.DEADLINE);
     }
 
     QuorumProto.Decision.Rules toProto() {

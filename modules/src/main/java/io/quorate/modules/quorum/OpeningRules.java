@@ -12,6 +12,7 @@ import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Opening;
 import io.quorate.modules.decisions.QuorumTables;
+import io.quorate.modules.decisions.Rules;
 import io.quorate.modules.decisions.SignedCount;
 import io.quorate.modules.decisions.SignedDecisions;
 import io.quorate.modules.proto.QuorumProto;
@@ -20,6 +21,7 @@ import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -59,9 +61,9 @@ final class OpeningRules {
     }
 
     private static RejectedException taken(CallContext context, OpenDecision operation, Decision known) {
-        Optional<String> difference = known.rules().firstDifference(operation.rules());
+        Optional<Rules.Part> difference = known.rules().firstDifference(operation.rules());
         if (difference.isPresent()) {
-            return QuorumFailures.OTHER_RULES.reject(difference.get());
+            return QuorumFailures.OTHER_RULES.reject(difference.get().name().toLowerCase(Locale.ROOT));
         }
         if (!known.request().equals(operation.request().map(Request::hash))) {
             return QuorumFailures.OTHER_RULES.reject("request");

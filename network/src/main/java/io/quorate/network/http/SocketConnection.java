@@ -78,7 +78,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     private final AtomicBoolean closing = new AtomicBoolean();
 
-    private volatile Supplier<Optional<String>> denial = Optional::empty;
+    private volatile Supplier<Optional<WebSocketCloseStatus>> denial = Optional::empty;
 
     private Optional<Lease> slot = Optional.empty();
     private SocketService.@Nullable Listener listener;
@@ -195,8 +195,8 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     /** Closes the connection if its service no longer serves this client, and tells whether it did. */
     private boolean closeIfDenied() {
-        Optional<String> reason = denial.get();
-        reason.ifPresent(text -> close(WebSocketCloseStatus.POLICY_VIOLATION.code(), text));
+        Optional<WebSocketCloseStatus> reason = denial.get();
+        reason.ifPresent(status -> close(status.code(), status.reasonText()));
         return reason.isPresent();
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.network.http;
 
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import java.util.Optional;
 
 /** Serves the WebSockets of one path. No method may block. */
@@ -10,10 +11,10 @@ public interface SocketService {
     }
 
     /**
-     * Why the client may no longer use its connection, which is then closed with status 1008; empty while it may. It is
+     * The status that closes the connection if the client may no longer use it; empty while it may. The method is
      * asked on any thread: before each message in either direction, and regularly while there is none.
      */
-    default Optional<String> denial() {
+    default Optional<WebSocketCloseStatus> denial() {
         return Optional.empty();
     }
 

@@ -141,15 +141,20 @@ public record MemoryBudget(long total) {
                 + (overridden ? "; but Java was started with a heap of " + maxHeap / MB + " MB" : "");
     }
 
-    /** A warning if the machine has less than this. The system would kill the node without a message. */
-    public Optional<String> shortage(MachineMemory machine) {
-        if (total <= machine.bytes()) {
-            return Optional.empty();
+    /** A machine that has less memory than the node may take. The system would kill the node without a message. */
+    public record Shortage(MachineMemory machine, long neededBytes) {
+        /** One line for the operator. */
+        public String warning() {
+            return "this " + (machine.isContainer() ? "container" : "machine") + " has " + machine.bytes() / MB
+                    + " MB, and the node may take " + neededBytes / MB + " MB: "
+                    + (machine.bytes() < MIN_TOTAL ? "provide more memory" : "lower --memory")
+                    + ", or the system may kill the node (status 137)";
         }
-        return Optional.of("this " + (machine.isContainer() ? "container" : "machine") + " has " + machine.bytes() / MB
-                + " MB, and the node may take " + total / MB + " MB: "
-                + (machine.bytes() < MIN_TOTAL ? "provide more memory" : "lower --memory")
-                + ", or the system may kill the node (status 137)");
+    }
+
+    /** Empty if this budget fits into the machine. */
+    public Optional<Shortage> shortage(MachineMemory machine) {
+        return total <= machine.bytes() ? Optional.empty() : Optional.of(new Shortage(machine, total));
     }
 
     /** As {@link #parse} reads it. */

@@ -65,9 +65,11 @@ class MemoryBudgetTest {
 
         assertThat(MemoryBudget.MINIMUM
                         .shortage(new MachineMemory(256 << 20, true))
-                        .orElseThrow())
+                        .orElseThrow()
+                        .warning())
                 .contains("this container has 268 MB", "provide more memory");
-        assertThat(MemoryBudget.parse("1GB").shortage(enough).orElseThrow()).contains("lower --memory");
+        assertThat(MemoryBudget.parse("1GB").shortage(enough).orElseThrow().warning())
+                .contains("lower --memory");
         assertThat(MemoryBudget.MINIMUM.shortage(enough)).isEmpty();
     }
 

@@ -18,7 +18,7 @@ public final class ReloadSignal {
     private static final int NUMBER = 1;
 
     private static final CompletableFuture<Runnable> ACTION = new CompletableFuture<>();
-    private static volatile Optional<String> failure = Optional.empty();
+    private static volatile Optional<Throwable> failure = Optional.empty();
 
     private ReloadSignal() {}
 
@@ -35,7 +35,7 @@ public final class ReloadSignal {
             stopIgnoring();
             Signals.on(NAME, handler);
         } catch (LinkageError | RuntimeException e) {
-            failure = Optional.of(e.toString()); // logging is not configured yet
+            failure = Optional.of(e); // logging is not configured yet
         }
     }
 
@@ -46,7 +46,7 @@ public final class ReloadSignal {
                 .warn(
                         "SIGHUP is ignored and will not reload the settings ({}): set a writable directory without"
                                 + " noexec in QUORATE_JAVA_OPTS=-Djna.tmpdir=DIR",
-                        reason));
+                        reason.toString()));
     }
 
     private static void stopIgnoring() {

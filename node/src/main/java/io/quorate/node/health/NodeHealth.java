@@ -1,6 +1,7 @@
 package io.quorate.node.health;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.health.HealthProblem.Cause;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.Signers;
@@ -77,14 +78,16 @@ public record NodeHealth(
     }
 
     /** Why {@code /health} fails: the node cannot sign, does not follow the chain, or has a damaged database. */
-    public Optional<String> unhealthy() {
-        return consensusProblem().or(() -> disk.damageProblem().map(DiskHealth.Problem::text));
+    public Optional<HealthProblem> unhealthy() {
+        return consensusProblem()
+                .or(() -> disk.damageProblem().map(damage -> new HealthProblem(Cause.DAMAGED_DATABASE, damage.text())));
     }
 
     /** Why {@code /ready} fails: the node should get no traffic, and a rolling restart should wait for it. */
-    public Optional<String> notReady() {
+    public Optional<HealthProblem> notReady() {
         return consensusProblem()
-                .or(() -> replica.syncTarget().map(target -> "catching up to height " + target))
+                .or(() -> replica.syncTarget()
+                        .map(target -> new HealthProblem(Cause.PROGRESS, "catching up to height " + target)))
                 .or(() -> signingIf(signing.isStarting()));
     }
 
@@ -129,16 +132,20 @@ public record NodeHealth(
                 .reduce(VotingPower.NONE, VotingPower::plus);
     }
 
-    private Optional<String> consensusProblem() {
+    private Optional<HealthProblem> consensusProblem() {
         // A node that lacks an upgrade signs nothing, whatever else is wrong with its key.
         return signingIf(signing.isFault() && progress != Progress.UPGRADE_REQUIRED)
-                .or(() -> reason);
+                .or(() -> reason.map(text -> new HealthProblem(Cause.PROGRESS, text)));
     }
 
-    private Optional<String> signingIf(boolean condition) {
+    private Optional<HealthProblem> signingIf(boolean condition) {
         return condition
-                ? Optional.of("this validator " + signing.text()
-                        + signerDetail.map(detail -> " (" + detail + ")").orElse(""))
+                ? Optional.of(new HealthProblem(
+                        Cause.SIGNING,
+                        "this validator " + signing.text()
+                                + signerDetail
+                                        .map(detail -> " (" + detail + ")")
+                                        .orElse("")))
                 : Optional.empty();
     }
 }

@@ -4,6 +4,7 @@ import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.memory.MachineMemory;
+import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.transport.Transport;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.health.ValidatorNames;
@@ -50,7 +51,10 @@ public final class StartupLog {
                                         ? "follows the chain, and votes once its signer serves it"
                                         : "follows the chain without voting"));
         LOG.info("memory {}", config.memory().describe(Runtime.getRuntime().maxMemory()));
-        config.memory().shortage(MachineMemory.read()).ifPresent(LOG::warn);
+        config.memory()
+                .shortage(MachineMemory.read())
+                .map(MemoryBudget.Shortage::warning)
+                .ifPresent(LOG::warn);
     }
 
     /** Warns of features that are unavailable but do not prevent the start. */

@@ -3,6 +3,7 @@ package io.quorate.node.rpc;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.json.JsonSchema;
 import io.quorate.api.json.Parameter;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.QuotedName;
@@ -53,10 +54,10 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
             if (absent && parameter.required()) {
                 throw invalid(parameter.name(), "is required");
             }
-            Optional<String> problem =
+            Optional<JsonSchema.Mismatch> problem =
                     absent ? Optional.empty() : parameter.jsonSchema().problem(value);
             if (problem.isPresent()) {
-                throw invalid(parameter.name(), problem.get());
+                throw invalid(parameter.name(), problem.get().text());
             }
         }
         return new Arguments(values, caller, callBatch);

@@ -159,17 +159,19 @@ public final class JsonRpc {
             tryReserve = caller::tryReserve;
         }
 
-        /** Reserves bytes for one response. Returns an error message if a limit is exceeded. */
-        Optional<String> reserve(int bytes) {
+        /** Reserves bytes for one response. Returns an error if a limit is exceeded. */
+        Optional<RpcError> reserve(int bytes) {
             if (written.addAndGet(bytes) > maxBytes) {
                 exceeded = true;
-                return Optional.of("the response exceeds " + maxBytes + " bytes: request less data");
+                return Optional.of(RpcError.of(
+                        ErrorCode.OVERLOADED, "the response exceeds " + maxBytes + " bytes: request less data"));
             }
             if (tryReserve.test(bytes)) {
                 return Optional.empty();
             }
             exceeded = true;
-            return Optional.of("the node's response buffers are full: retry later, or request less data");
+            return Optional.of(RpcError.of(
+                    ErrorCode.OVERLOADED, "the node's response buffers are full: retry later, or request less data"));
         }
 
         /** Whether a response did not fit: then later calls of the body are not run. */
@@ -185,15 +187,15 @@ public final class JsonRpc {
     private static Optional<byte[]> serialized(
             ResponseLimit limit, JsonNode id, boolean notification, RpcAnswer<JsonNode> answer) {
         Optional<byte[]> bytes = notification ? Optional.empty() : Optional.of(RpcJson.write(response(id, answer)));
-        Optional<String> problem = bytes.flatMap(response -> limit.reserve(response.length));
+        Optional<RpcError> problem = bytes.flatMap(response -> limit.reserve(response.length));
         if (!(answer instanceof RpcAnswer.Result<JsonNode> result)) {
             return bytes;
         }
         if (notification || problem.isPresent()) {
             result.onUnsent().run();
         }
-        return problem.map(message ->
-                        RpcJson.write(failure(id, new RpcError(ErrorCode.OVERLOADED, message, result.errorData()))))
+        return problem.map(error ->
+                        RpcJson.write(failure(id, new RpcError(error.code(), error.message(), result.errorData()))))
                 .or(() -> bytes);
     }
 
@@ -220,14 +222,9 @@ public final class JsonRpc {
                 || id.isNull()
                 || (id.isTextual() && RpcJson.write(id).length <= MAX_ID_BYTES);
         JsonNode echoed = validId && !id.isMissingNode() ? id : NO_ID;
-        Optional<String> problem = !request.isObject()
-                ? Optional.of("a request must be a JSON object")
-                : !validId
-                        ? Optional.of("\"id\" must be a number, null, or a string of at most " + MAX_ID_BYTES
-                                + " bytes of JSON")
-                        : problem(request);
+        Optional<RpcError> problem = problem(request, validId);
         if (problem.isPresent()) {
-            RpcAnswer<JsonNode> refused = new RpcAnswer.Failure<>(invalid(problem.get()));
+            RpcAnswer<JsonNode> refused = new RpcAnswer.Failure<>(problem.get());
             return CompletableFuture.completedFuture(serialized(limit, echoed, false, refused));
         }
         boolean notification = id.isMissingNode();
@@ -241,17 +238,24 @@ public final class JsonRpc {
                 .thenApply(answer -> serialized(limit, echoed, notification, answer));
     }
 
-    private static Optional<String> problem(JsonNode request) {
+    private static Optional<RpcError> problem(JsonNode request, boolean validId) {
+        if (!request.isObject()) {
+            return Optional.of(invalid("a request must be a JSON object"));
+        }
+        if (!validId) {
+            return Optional.of(invalid(
+                    "\"id\" must be a number, null, or a string of at most " + MAX_ID_BYTES + " bytes of JSON"));
+        }
         if (!"2.0".equals(request.path("jsonrpc").textValue())) {
-            return Optional.of("\"jsonrpc\" must be \"2.0\"");
+            return Optional.of(invalid("\"jsonrpc\" must be \"2.0\""));
         }
         if (!request.path("method").isTextual()) {
-            return Optional.of("\"method\" must be a string");
+            return Optional.of(invalid("\"method\" must be a string"));
         }
         JsonNode params = request.path("params");
         return params.isMissingNode() || params.isContainerNode()
                 ? Optional.empty()
-                : Optional.of("\"params\" must be an array or an object");
+                : Optional.of(invalid("\"params\" must be an array or an object"));
     }
 
     private CompletableFuture<RpcAnswer<JsonNode>> run(

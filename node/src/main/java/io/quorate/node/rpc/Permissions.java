@@ -4,6 +4,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.QuotedName;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.access.Tokens;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +28,10 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
             return;
         }
         // The token was valid when the request arrived, but a call may have waited since, in a queue or in its batch.
-        Optional<String> ended = rights.token().flatMap(token -> token.whyInvalid(clock.instant()));
+        Optional<Tokens.Invalid> ended = rights.token().flatMap(token -> token.whyInvalid(clock.instant()));
         if (ended.isPresent()) {
-            throw denied(method, scopeOf(method), ", but " + ended.get() + ": ask the node's operator for a new one");
+            throw denied(
+                    method, scopeOf(method), ", but " + ended.get().text() + ": ask the node's operator for a new one");
         }
     }
 

@@ -17,6 +17,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StagingDirectory;
+import io.quorate.storage.tree.TreeDamageException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -103,10 +104,10 @@ final class StoreOpener implements AutoCloseable {
         return store;
     }
 
-    private static void logRebuild(String damage) {
+    private static void logRebuild(TreeDamageException damage) {
         LOG.warn(
                 "the state tree is damaged ({}): rebuilding it from the stored values. The node executes no blocks meanwhile; check the disk",
-                damage);
+                damage.getMessage());
     }
 
     private boolean fetches(Height head) {

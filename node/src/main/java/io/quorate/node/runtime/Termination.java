@@ -43,9 +43,9 @@ record Termination(
     }
 
     /** Fails without a stack trace, because the configuration is wrong. */
-    void misconfigured(String reason) {
-        if (failure.complete(OperatorException.failure(reason))) {
-            LOG.error("stopping the node: {}", reason);
+    void misconfigured(OperatorException error) {
+        if (failure.complete(error)) {
+            LOG.error("stopping the node: {}", error.getMessage());
         }
     }
 }

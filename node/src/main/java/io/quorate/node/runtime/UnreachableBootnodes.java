@@ -3,9 +3,11 @@ package io.quorate.node.runtime;
 import io.quorate.network.p2p.FailedConnection;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +26,7 @@ final class UnreachableBootnodes {
     static final long GRACE_NANOS = 5_000_000_000L;
 
     private final Set<String> bootnodes = new TreeSet<>();
-    private final Map<String, String> refusals = new TreeMap<>();
+    private final Map<String, FailedConnection> refusals = new TreeMap<>();
     private final LongSupplier nanoClock;
     private final long since;
     private boolean ended;
@@ -53,7 +55,7 @@ final class UnreachableBootnodes {
             return;
         }
         if (connection.kind() == FailedConnection.Kind.WRONG_PEER) {
-            refusals.put(connection.address(), connection.reason());
+            refusals.put(connection.address(), connection);
         } else {
             refusals.remove(connection.address());
         }
@@ -64,20 +66,24 @@ final class UnreachableBootnodes {
         ended = true;
     }
 
-    /** Why no bootnode works; empty if one may still work. */
-    synchronized Optional<String> reason() {
+    /** The refusal of each bootnode, in the order of their addresses; empty if one may still work. */
+    synchronized List<FailedConnection> finalRefusals() {
         if (ended || refusals.size() < bootnodes.size() || nanoClock.getAsLong() - since < GRACE_NANOS) {
-            return Optional.empty();
+            return List.of();
         }
-        return Optional.of(refusals.entrySet().stream()
-                .map(refusal -> refusal.getKey() + ": " + refusal.getValue())
-                .collect(Collectors.joining("; ")));
+        return List.copyOf(refusals.values());
     }
 
     /** Why the node must stop: no bootnode works, and it has neither a block nor a known peer. */
-    Optional<String> fatalError(Genesis genesis, Height height, long knownPeers) {
-        return reason().filter(reason -> height.equals(Height.ZERO) && knownPeers == 0)
-                .map(reason -> "no usable bootnode for chain " + genesis.name() + " ("
-                        + genesis.chain().shortHex() + "): correct --bootnodes or --chain; " + reason);
+    Optional<OperatorException> fatalError(Genesis genesis, Height height, long knownPeers) {
+        List<FailedConnection> refused = finalRefusals();
+        if (refused.isEmpty() || !height.equals(Height.ZERO) || knownPeers > 0) {
+            return Optional.empty();
+        }
+        String reasons = refused.stream()
+                .map(refusal -> refusal.address() + ": " + refusal.reason())
+                .collect(Collectors.joining("; "));
+        return Optional.of(OperatorException.failure("no usable bootnode for chain " + genesis.name() + " ("
+                + genesis.chain().shortHex() + "): correct --bootnodes or --chain; " + reasons));
     }
 }

@@ -37,7 +37,7 @@ final class SignerMonitor {
     private volatile boolean serving;
 
     /** Why the latest vote of this session was refused, if it was. */
-    private volatile Optional<String> refusal = Optional.empty();
+    private volatile Optional<SignerReply.NotSigned> refusal = Optional.empty();
 
     SignerMonitor() {
         Gauge.builder("signer.serving", () -> serving ? 1 : 0)
@@ -82,9 +82,7 @@ final class SignerMonitor {
             signing.record(nanos, TimeUnit.NANOSECONDS);
         }
         if (call instanceof SigningRequest.OfVote) {
-            refusal = reply instanceof SignerReply.NotSigned refused
-                    ? Optional.of("refused " + refused.reason())
-                    : Optional.empty();
+            refusal = reply instanceof SignerReply.NotSigned refused ? Optional.of(refused) : Optional.empty();
         }
     }
 
@@ -107,7 +105,8 @@ final class SignerMonitor {
     }
 
     HttpAnswer health() {
-        Optional<String> problem = serving ? refusal : Optional.of("no node is served");
+        Optional<String> problem =
+                serving ? refusal.map(refused -> "refused " + refused.reason()) : Optional.of("no node is served");
         return HttpAnswer.text(
                 problem.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
                 problem.orElse("serving"));

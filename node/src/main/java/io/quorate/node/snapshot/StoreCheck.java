@@ -14,7 +14,6 @@ import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.StateEntry;
-import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
 import io.quorate.protocol.sync.SnapshotProver;
@@ -169,7 +168,7 @@ public final class StoreCheck {
                     store.origin().stream()
                                     .anyMatch(step -> step.header().equals(block.header())
                                             && step.certificate().equals(finalization))
-                            && problem(store.origin()).isEmpty(),
+                            && isProven(store.origin()),
                     block,
                     "has an invalid finalization certificate");
             certificates++;
@@ -227,10 +226,10 @@ public final class StoreCheck {
         }
     }
 
-    private Optional<String> problem(List<Step> path) {
+    private boolean isProven(List<Step> path) {
         return new ReceiptVerifier(genesis, votes, (kind, name) -> Optional.empty())
                 .verifyFromFirst(path)
-                .map(Outcome.Unproven::reason);
+                .isEmpty();
     }
 
     /** The tree must have the root, each entry must be one of its leaves, and there must be no other leaves. */

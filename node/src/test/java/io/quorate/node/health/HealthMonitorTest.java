@@ -163,9 +163,11 @@ class HealthMonitorTest {
         health = node.check(at(3, VOTES, Optional.empty(), List.of(), rules), List.of(peer("bob")));
 
         assertThat(health.progress()).isEqualTo(Progress.UPGRADE_REQUIRED);
-        assertThat(health.unhealthy()).hasValue("this node has stopped at height 3: install version 2");
+        assertThat(health.unhealthy())
+                .hasValue(new HealthProblem(
+                        HealthProblem.Cause.PROGRESS, "this node has stopped at height 3: install version 2"));
         assertThat(health.notReady()).isEqualTo(health.unhealthy());
-        assertThat(log.lines()).containsExactly(health.unhealthy().orElseThrow());
+        assertThat(log.lines()).containsExactly(health.unhealthy().orElseThrow().text());
     }
 
     @Test

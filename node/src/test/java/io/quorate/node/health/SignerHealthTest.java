@@ -19,7 +19,9 @@ class SignerHealthTest {
     @Test
     void anAbsentSignerFailsTheHealthCheck() {
         assertThat(withAbsentSigner(VotingKeys.of()).unhealthy())
-                .contains("this validator cannot sign: it is not connected to its signer (Connection refused)");
+                .contains(new HealthProblem(
+                        HealthProblem.Cause.SIGNING,
+                        "this validator cannot sign: it is not connected to its signer (Connection refused)"));
     }
 
     @Test

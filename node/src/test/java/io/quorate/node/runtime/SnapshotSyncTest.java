@@ -172,7 +172,7 @@ class SnapshotSyncTest {
         Node behind = cluster.start("alice", Map.of("pruning", "1000")).node();
         Height snapshot = behind.restored().get(2, TimeUnit.MINUTES);
         assertThat(behind.blocks().block(new Height(1))).isPresent();
-        assertThat(behind.health().unhealthy().orElseThrow()).contains("left behind");
+        assertThat(behind.health().unhealthy().orElseThrow().text()).contains("left behind");
         Path journal = cluster.basePath("alice").resolve("journal");
         Object before = Files.getAttribute(journal, "fileKey");
 

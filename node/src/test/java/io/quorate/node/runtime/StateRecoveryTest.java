@@ -27,6 +27,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StoreRestorer;
 import io.quorate.storage.state.StateView;
+import io.quorate.storage.tree.TreeDamageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -303,7 +304,7 @@ class StateRecoveryTest {
         List<String> rebuilds = new CopyOnWriteArrayList<>();
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store = open(base)) {
-            store.onTreeRebuild(rebuilds::add);
+            store.onTreeRebuild(damage -> rebuilds.add(damage.getMessage()));
             grow(store, 20);
             checkpoint(store);
             grow(store, 1);
@@ -327,7 +328,7 @@ class StateRecoveryTest {
         }
     }
 
-    private Optional<String> treeDamage(BasePath base) {
+    private Optional<TreeDamageException> treeDamage(BasePath base) {
         try (RocksBlockStore store = RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL)) {
             return store.treeDamage();
         }

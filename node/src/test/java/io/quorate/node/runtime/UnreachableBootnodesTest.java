@@ -56,16 +56,17 @@ class UnreachableBootnodesTest {
         advance(60);
         fail(ONE, false, Kind.WRONG_PEER);
         fail(OTHER, false, Kind.OTHER); // not started yet
-        assertThat(bootnodeCheck.reason()).isEmpty();
+        assertThat(bootnodeCheck.finalRefusals()).isEmpty();
 
         fail(OTHER, true, Kind.WRONG_PEER);
-        assertThat(bootnodeCheck.reason())
+        assertThat(bootnodeCheck.finalRefusals())
                 .as("inbound connections do not count")
                 .isEmpty();
 
         fail(OTHER, false, Kind.WRONG_PEER);
-        assertThat(bootnodeCheck.reason())
-                .contains(ONE + ": WRONG_PEER at 192.0.2.1; " + OTHER + ": WRONG_PEER at 192.0.2.2");
+        assertThat(bootnodeCheck.finalRefusals())
+                .map(refusal -> refusal.address() + ": " + refusal.reason())
+                .containsExactly(ONE + ": WRONG_PEER at 192.0.2.1", OTHER + ": WRONG_PEER at 192.0.2.2");
     }
 
     @Test
@@ -75,17 +76,17 @@ class UnreachableBootnodesTest {
         fail(OTHER, false, Kind.WRONG_PEER);
         fail(ONE, false, Kind.OTHER);
 
-        assertThat(bootnodeCheck.reason()).isEmpty();
+        assertThat(bootnodeCheck.finalRefusals()).isEmpty();
     }
 
     @Test
     void otherNodesHaveTimeToDialThisOne() {
         fail(ONE, false, Kind.WRONG_PEER);
         fail(OTHER, false, Kind.WRONG_PEER);
-        assertThat(bootnodeCheck.reason()).isEmpty();
+        assertThat(bootnodeCheck.finalRefusals()).isEmpty();
 
         advance(60);
-        assertThat(bootnodeCheck.reason()).isPresent();
+        assertThat(bootnodeCheck.finalRefusals()).isNotEmpty();
     }
 
     @Test
@@ -95,7 +96,7 @@ class UnreachableBootnodesTest {
         fail(OTHER, false, Kind.WRONG_PEER);
         advance(60);
 
-        assertThat(bootnodeCheck.reason()).isEmpty();
+        assertThat(bootnodeCheck.finalRefusals()).isEmpty();
     }
 
     @Test
@@ -103,7 +104,7 @@ class UnreachableBootnodesTest {
         UnreachableBootnodes alone = bootnodeCheck(List.of(OWN), List.of());
         advance(60);
 
-        assertThat(alone.reason()).isEmpty();
+        assertThat(alone.finalRefusals()).isEmpty();
     }
 
     @Test
@@ -112,6 +113,6 @@ class UnreachableBootnodesTest {
         fail(reserving, ONE, false, Kind.WRONG_PEER);
         advance(60);
 
-        assertThat(reserving.reason()).isEmpty();
+        assertThat(reserving.finalRefusals()).isEmpty();
     }
 }

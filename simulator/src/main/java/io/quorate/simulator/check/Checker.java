@@ -198,22 +198,6 @@ public final class Checker {
         return nodes.get(node).forgotten.contains(round);
     }
 
-    /** A node sent a vote of its own. {@code lacking} describes what is missing on its disk for that vote. */
-    public void checkPrerequisites(int node, Subject subject, Optional<String> lacking) {
-        lacking.ifPresent(what -> {
-            throw new Violation(
-                    Invariant.DURABLE_PREREQUISITES,
-                    "node " + node + " sent " + subject + ", and its disk lacks " + what);
-        });
-    }
-
-    /** Reports a message that a node had to send again and did not, if there is one. */
-    public void checkResent(int node, Optional<String> missing) {
-        missing.ifPresent(what -> {
-            throw new Violation(Invariant.RETRANSMISSION, "node " + node + " did not resend " + what);
-        });
-    }
-
     /**
      * A node sent a new nullify vote after the network healed. {@code faultFree} says whether all nodes are honest and
      * the network is fast. Then no view is given up, except that of a leader that has just come back.
@@ -389,14 +373,6 @@ public final class Checker {
         chain.finalized(node, block, results, agreementLost);
     }
 
-    /** A node reports a final block. {@code lacking} describes what is missing on its disk for that. */
-    public void checkReportable(int node, Block block, Optional<String> lacking) {
-        lacking.ifPresent(what -> {
-            throw new Violation(
-                    Invariant.DURABILITY, "node " + node + " reported " + block + ", and its disk lacks " + what);
-        });
-    }
-
     /**
      * A node loses power while the finalizations above a height are not durable. It may start without those blocks. They
      * stay in the checker's chain, so nothing else may become final in their place.
@@ -515,9 +491,7 @@ public final class Checker {
 
     /** Checks the sizes of a node's collections after a step. */
     public void bounded(int node, ReplicaSnapshot snapshot, List<SigningJournal.Entry> live, MempoolConfig mempool) {
-        ReplicaBounds.violation(ReplicaBounds.Held.of(snapshot, live), mempool).ifPresent(what -> {
-            throw new Violation(Invariant.BOUNDED, "node " + node + ": " + what);
-        });
+        new ReplicaBounds(node).check(ReplicaBounds.Held.of(snapshot, live), mempool);
     }
 
     /** The first proven offence that a predicate rejects: one that a node neither holds nor finds on its chain. */

@@ -17,18 +17,15 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Checks the sizes of a replica's collections, as far as they are visible from outside. */
-final class ReplicaBounds {
+record ReplicaBounds(int node) {
     /** consensus.md, Windows: two different subjects for each validator, round and kind. */
     private static final int MAX_SUBJECTS_PER_KIND = 2;
 
     /** Maximum number of blocks that are not final. */
     private static final int MAX_BLOCKS = 1_024;
-
-    private ReplicaBounds() {}
 
     /** The contents of a replica's collections, and its current round. */
     record Held(
@@ -51,25 +48,23 @@ final class ReplicaBounds {
         }
     }
 
-    /** Describes a collection that exceeds its limit, if there is one. */
-    static Optional<String> violation(Held held, MempoolConfig mempool) {
+    /** Throws a {@link Violation} if a collection exceeds its limit. */
+    void check(Held held, MempoolConfig mempool) {
         if (held.pendingTransactions() > mempool.transactions() || held.pendingBytes() > mempool.bytes()) {
-            return Optional.of(
+            throw exceeded(
                     held.pendingTransactions() + " transactions of " + held.pendingBytes() + " bytes are pending");
         }
         if (held.blocks() > MAX_BLOCKS) {
-            return Optional.of(held.blocks() + " blocks are held that are not final");
+            throw exceeded(held.blocks() + " blocks are held that are not final");
         }
-        return evidence(held.evidence())
-                .or(() -> held.views().stream()
-                        .flatMap(view -> votes(held.round(), view).stream())
-                        .findFirst());
+        checkEvidence(held.evidence());
+        held.views().forEach(view -> checkVotes(held.round(), view));
     }
 
-    private static Optional<String> evidence(List<Evidence> pooled) {
+    private void checkEvidence(List<Evidence> pooled) {
         record Author(Epoch epoch, ValidatorIndex validator) {}
         if (pooled.size() > EvidencePool.CAPACITY) {
-            return Optional.of(pooled.size() + " pieces of evidence are pooled");
+            throw exceeded(pooled.size() + " pieces of evidence are pooled");
         }
         Map<Author, Integer> invalid = new LinkedHashMap<>();
         for (Evidence evidence : pooled) {
@@ -77,19 +72,18 @@ final class ReplicaBounds {
                 Author author =
                         new Author(evidence.round().epoch(), evidence.accused().get(0));
                 if (invalid.merge(author, 1, Integer::sum) > 1) {
-                    return Optional.of("the pool holds more than one invalid proposal of validator "
+                    throw exceeded("the pool holds more than one invalid proposal of validator "
                             + author.validator() + " in epoch "
                             + evidence.round().epoch());
                 }
             }
         }
-        return Optional.empty();
     }
 
-    private static Optional<String> votes(Round at, ViewHoldings view) {
+    private void checkVotes(Round at, ViewHoldings view) {
         if (view.view().number() > at.view().number() + ConsensusConfig.WINDOW
                 && !view.votes().isEmpty()) {
-            return Optional.of("in round " + at + " votes of view " + view.view() + " are held");
+            throw exceeded("in round " + at + " votes of view " + view.view() + " are held");
         }
         Map<VoteKind, TreeMap<Integer, Integer>> counts = new EnumMap<>(VoteKind.class);
         for (VoteHoldings holding : view.votes()) {
@@ -99,11 +93,14 @@ final class ReplicaBounds {
                     i >= 0;
                     i = holding.voters().nextAfter(i)) {
                 if (of.merge(i, 1, Integer::sum) > MAX_SUBJECTS_PER_KIND) {
-                    return Optional.of("of validator " + i + " more than " + MAX_SUBJECTS_PER_KIND
+                    throw exceeded("of validator " + i + " more than " + MAX_SUBJECTS_PER_KIND
                             + " votes of a kind in view " + view.view() + " are held");
                 }
             }
         }
-        return Optional.empty();
+    }
+
+    private Violation exceeded(String observed) {
+        return new Violation(Invariant.BOUNDED, "node " + node + ": " + observed);
     }
 }

@@ -155,7 +155,7 @@ final class Connections implements Network {
             world.checker().nullified(validator, vote.subject(), world.isFaultFree());
         }
         if (!old && !remote) {
-            world.checker().checkPrerequisites(validator, vote.subject(), votePrerequisites.lacking(vote.subject()));
+            votePrerequisites.checkVote(validator, vote.subject());
         }
     }
 

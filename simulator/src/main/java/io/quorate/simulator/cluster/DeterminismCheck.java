@@ -9,7 +9,6 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.module.Divergence;
 import java.util.LinkedHashMap;
@@ -75,8 +74,6 @@ final class DeterminismCheck extends SharedGenesis {
     }
 
     private void compare(Height height, Execution one, Execution other) {
-        Divergence.between(one, other, schemas)
-                .ifPresent(difference ->
-                        report.accept(new Violation(Invariant.DETERMINISM, "in block " + height + " " + difference)));
+        Divergence.between(height, one, other, schemas).ifPresent(report);
     }
 }

@@ -76,12 +76,12 @@ final class PenaltyCheck {
                 .toList();
         long end = world.queue().now() + SLASHING_TIMEOUT_MICROS;
         for (long nextCheck = world.queue().now(); !world.hasSeenEnough(); nextCheck += CHECK_INTERVAL_MICROS) {
-            Optional<String> unpunished = unpunished(pooled);
+            Optional<Violation> unpunished = unpunished(pooled);
             if (unpunished.isEmpty()) {
                 return;
             }
             if (world.queue().now() > end) {
-                throw new Violation(Invariant.PUNISHED, unpunished.get());
+                throw unpunished.get();
             }
             while (world.queue().now() < nextCheck) {
                 world.queue().step();
@@ -93,7 +93,7 @@ final class PenaltyCheck {
      * Describes a fault without a penalty, if there is one. All honest nodes have the same chain, so the first one is
      * enough.
      */
-    private Optional<String> unpunished(List<Offence> pooled) {
+    private Optional<Violation> unpunished(List<Offence> pooled) {
         return world.honest().stream()
                 .findFirst()
                 .flatMap(node -> world.checker()
@@ -102,8 +102,10 @@ final class PenaltyCheck {
                         .or(() -> pooled.stream()
                                 .filter(offence -> !node.penalties().has(offence))
                                 .findFirst())
-                        .map(offence -> "on the chain of node " + node.number() + " there is no penalty for " + offence
-                                + ", proven by " + world.checker().proof(offence)));
+                        .map(offence -> new Violation(
+                                Invariant.PUNISHED,
+                                "on the chain of node " + node.number() + " there is no penalty for " + offence
+                                        + ", proven by " + world.checker().proof(offence))));
     }
 
     /** A node that lacks evidence of a proven fault. */

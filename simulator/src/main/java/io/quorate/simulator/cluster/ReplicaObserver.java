@@ -156,11 +156,7 @@ final class ReplicaObserver implements Observer {
 
         if (node.isHonest()) {
             world.checker().finalized(node.validator(), block, results);
-            world.checker()
-                    .checkReportable(
-                            node.validator(),
-                            block,
-                            node.prerequisites().lackingToReport(block, certificate, this::mustBeInJournal));
+            node.prerequisites().checkReport(node.validator(), block, certificate, this::mustBeInJournal);
             world.addToFingerprint(node, block.id().hash().hashCode());
             world.progressCheck()
                     .ifPresent(progressCheck -> progressCheck.finalized(

@@ -7,8 +7,9 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.Violation;
 import java.util.LinkedHashSet;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -62,23 +63,25 @@ final class ResendCheck {
     }
 
     /**
-     * Called after a step in which the node started or entered an epoch. Returns a vote of an undecided round that is
-     * on its disk and that it did not send.
+     * Called after a step in which the node started or entered an epoch. Throws a {@link Violation} if it did not send
+     * a vote of an undecided round that is on its disk.
      */
-    Optional<String> missing(Round decided) {
+    void checkVotes(int node, Round decided) {
         // consensus.md, Persist before send: sends stored signatures again
-        return journal.durable().votes().stream()
+        journal.durable().votes().stream()
                 .filter(subject -> subject.round().epoch().equals(decided.epoch())
                         && subject.round().isAfter(decided)
                         && !votes.contains(subject))
-                .map(Subject::toString)
-                .findFirst();
+                .findFirst()
+                .ifPresent(vote -> {
+                    throw new Violation(Invariant.RETRANSMISSION, "node " + node + " did not resend " + vote);
+                });
     }
 
-    /** Called at each tick. Describes a message that the node should have sent by now, if there is one. */
-    Optional<String> onTick(Replica replica, long now) {
+    /** Called at each tick. Throws a {@link Violation} if the node should have sent a message by now. */
+    void onTick(int node, Replica replica, long now) {
         if (now - finalizedAt <= STANDSTILL_MICROS) {
-            return Optional.empty();
+            return;
         }
         ReplicaSnapshot snapshot = replica.snapshot();
         if (!snapshot.finalizedRound().equals(finalized)) {
@@ -89,8 +92,8 @@ final class ResendCheck {
         long pace = (snapshot.rules().parameters().delta().toMillis() + 999) / 1_000;
         boolean due = now - finalizedAt > pace * STANDSTILL_MICROS
                 && snapshot.finalizedRound().view().number() > 0;
-        return due && now - certifiedAt > pace * pauseMicros
-                ? Optional.of("its highest finalization")
-                : Optional.empty();
+        if (due && now - certifiedAt > pace * pauseMicros) {
+            throw new Violation(Invariant.RETRANSMISSION, "node " + node + " did not resend its highest finalization");
+        }
     }
 }

@@ -100,11 +100,7 @@ final class SignerLink implements VotingKeys {
     public void request(SigningRequest request) {
         if (node.isHonest() && request instanceof SigningRequest.OfVote vote) {
             node.justifications().check(vote.subject());
-            world.checker()
-                    .checkPrerequisites(
-                            node.validator(),
-                            vote.subject(),
-                            node.prerequisites().lacking(vote.subject()));
+            node.prerequisites().checkVote(node.validator(), vote.subject());
         }
         node.disk().pass();
         SigningService.Client client = session.orElseThrow();

@@ -490,8 +490,7 @@ final class SimulatedNode {
     }
 
     private void checkVotesSentAgain(Replica running) {
-        world.checker()
-                .checkResent(validator, resendCheck.missing(running.snapshot().finalizedRound()));
+        resendCheck.checkVotes(validator, running.snapshot().finalizedRound());
     }
 
     private void tickAdversaries() {
@@ -845,9 +844,7 @@ final class SimulatedNode {
             world.checker().checkRules(validator, running.snapshot());
         }
         if (!lacksUpgrade()) {
-            world.checker()
-                    .checkResent(
-                            validator, resendCheck.onTick(running, world.queue().now()));
+            resendCheck.onTick(validator, running, world.queue().now());
         }
         world.report(observer -> observer.ticked(world.queue().now(), number, running));
         if (ticks++ % TICKS_BETWEEN_CHECKS == 0) {

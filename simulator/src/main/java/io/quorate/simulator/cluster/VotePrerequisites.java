@@ -13,6 +13,8 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.Violation;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,36 +29,49 @@ import java.util.stream.Stream;
  * independently of the replica. See consensus.md, Persist before send.
  */
 public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore store) {
-    /** Describes what is missing on the disk for a vote of the node, if something is. */
-    public Optional<String> lacking(Subject vote) {
+    /** Throws a {@link Violation} if the disk lacks something that a vote of the node needs. */
+    public void checkVote(int node, Subject vote) {
         if (isDecided(vote.round())) {
-            return Optional.empty();
+            return;
         }
-        return switch (vote.kind()) {
-            case FINALIZE -> {
-                Subject notarization = vote.as(VoteKind.NOTARIZE);
-                yield journal.get().certificates().contains(notarization)
-                        ? Optional.empty()
-                        : Optional.of("the notarization that it finalizes");
+        if (vote.kind() == VoteKind.FINALIZE) {
+            if (!journal.get().certificates().contains(vote.as(VoteKind.NOTARIZE))) {
+                throw lacking(node, vote, "the notarization that it finalizes");
             }
-            case NULLIFY -> entry(vote.round());
-            case NOTARIZE -> entry(vote.round()).or(() -> parent(vote)).or(() -> gap(vote));
-        };
+            return;
+        }
+        if (!hasEntryCertificate(vote.round())) {
+            throw lacking(node, vote, "the certificate that let it enter the view");
+        }
+        if (vote.kind() == VoteKind.NOTARIZE) {
+            checkParent(node, vote);
+            checkGap(node, vote);
+        }
     }
 
-    /** Describes what is missing on the disk to report a final block to clients, if something is. */
-    public Optional<String> lackingToReport(Block block, Optional<Certificate> finalization, Predicate<Vote> own) {
+    /** Throws a {@link Violation} if the disk lacks something that the node needs to report a final block to clients. */
+    public void checkReport(int node, Block block, Optional<Certificate> finalization, Predicate<Vote> own) {
         if (store.isDurable(block.id())) {
-            return Optional.empty();
+            return;
         }
         if (journal.get().block(block.id()).isEmpty()) {
-            return Optional.of("the block");
+            throw lackingToReport(node, block, "the block");
         }
-        return finalization.filter(certificate -> !isDecided(certificate.round())).stream()
+        if (finalization.filter(certificate -> !isDecided(certificate.round())).stream()
                 .flatMap(certificate -> certificate.votes().stream())
-                .filter(vote -> own.test(vote) && !journal.get().isDurable(vote.subject()))
-                .findFirst()
-                .map(vote -> "its own vote of the finalization");
+                .anyMatch(vote -> own.test(vote) && !journal.get().isDurable(vote.subject()))) {
+            throw lackingToReport(node, block, "its own vote of the finalization");
+        }
+    }
+
+    private static Violation lacking(int node, Subject vote, String what) {
+        return new Violation(
+                Invariant.DURABLE_PREREQUISITES, "node " + node + " sent " + vote + ", and its disk lacks " + what);
+    }
+
+    private static Violation lackingToReport(int node, Block block, String what) {
+        return new Violation(
+                Invariant.DURABILITY, "node " + node + " reported " + block + ", and its disk lacks " + what);
     }
 
     /**
@@ -90,12 +105,10 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
         return store.durable().flatMap(Commit::finalization).map(certificate -> certificate.subject());
     }
 
-    /** Checks for the certificate with which the node entered the view. */
-    private Optional<String> entry(Round round) {
+    /** Whether the disk has the certificate with which the node entered the view. */
+    private boolean hasEntryCertificate(Round round) {
         Round before = new Round(round.epoch(), round.view().plus(-1));
-        boolean there =
-                before.view().number() == 0 ? begun(round.epoch()) : !of(before).isEmpty() || isStored(before);
-        return there ? Optional.empty() : Optional.of("the certificate that let it enter the view");
+        return before.view().number() == 0 ? begun(round.epoch()) : !of(before).isEmpty() || isStored(before);
     }
 
     /** Whether the disk has the finalization that began an epoch. The first epoch begins with the genesis. */
@@ -111,14 +124,17 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
                                 && subject.round().epoch().next().equals(epoch));
     }
 
-    private Optional<String> parent(Subject vote) {
+    private void checkParent(int node, Subject vote) {
         Optional<Block> block = journal.get().block(vote.block());
         if (block.isEmpty()) {
-            return store.isDurable(vote.block()) ? Optional.empty() : Optional.of("the block");
+            if (store.isDurable(vote.block())) {
+                return;
+            }
+            throw lacking(node, vote, "the block");
         }
         View view = vote.parentView();
         if (view.number() == 0) {
-            return Optional.empty();
+            return;
         }
         BlockId parent = block.get().header().parent();
         Round round = new Round(vote.round().epoch(), view);
@@ -127,12 +143,14 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
                         .anyMatch(subject -> subject.kind() != VoteKind.NULLIFY
                                 && (subject.block().equals(parent)
                                         || subject.block().equals(vote.block())));
-        return there ? Optional.empty() : Optional.of("a certificate of its parent in view " + view);
+        if (!there) {
+            throw lacking(node, vote, "a certificate of its parent in view " + view);
+        }
     }
 
-    private Optional<String> gap(Subject vote) {
+    private void checkGap(int node, Subject vote) {
         if (!vote.view().isAfter(vote.parentView().next())) {
-            return Optional.empty();
+            return;
         }
 
         // Read once: without finality a gap has thousands of views.
@@ -142,10 +160,9 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
         for (View view = vote.view().plus(-1); view.isAfter(vote.parentView()); view = view.plus(-1)) {
             Round round = new Round(vote.round().epoch(), view);
             if (!restored.contains(Subject.nullify(round))) {
-                return Optional.of("the nullification of view " + view);
+                throw lacking(node, vote, "the nullification of view " + view);
             }
         }
-        return Optional.empty();
     }
 
     private boolean isStored(Round round) {

@@ -6,6 +6,9 @@ import io.quorate.chain.store.TableKeys;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Height;
+import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -17,25 +20,37 @@ public final class Divergence {
 
     private Divergence() {}
 
-    /** The first difference: an entry of a table in key order, else a result, an event, or the work. */
-    public static Optional<String> between(Execution one, Execution other, ModuleSchemas schemas) {
-        return entry(one, other, schemas)
-                .or(() -> first("the result of transaction", one.results(), other.results()))
-                .or(() -> first("event", one.events(), other.events()))
-                .or(() -> one.work() == other.work() && one.stateRoot().equals(other.stateRoot())
-                        ? Optional.empty()
-                        : Optional.of("the number or the order of reads and writes differs"));
+    private record Difference(String what, String first, String second) {
+        String text() {
+            return what + ": " + first + ", and then " + second;
+        }
     }
 
-    private static Optional<String> entry(Execution one, Execution other, ModuleSchemas schemas) {
+    /** The first difference: an entry of a table in key order, else a result, an event, or the work. */
+    public static Optional<Violation> between(Height height, Execution one, Execution other, ModuleSchemas schemas) {
+        Optional<Difference> difference = entry(one, other, schemas)
+                .or(() -> first("the result of transaction", one.results(), other.results()))
+                .or(() -> first("event", one.events(), other.events()));
+        if (difference.isEmpty()
+                && one.work() == other.work()
+                && one.stateRoot().equals(other.stateRoot())) {
+            return Optional.empty();
+        }
+        String observed =
+                difference.map(Difference::text).orElse("the number or the order of reads and writes differs");
+        return Optional.of(new Violation(Invariant.DETERMINISM, "in block " + height + " " + observed));
+    }
+
+    private static Optional<Difference> entry(Execution one, Execution other, ModuleSchemas schemas) {
         SortedSet<StateKey> keys = new TreeSet<>(one.changes().entries().keySet());
         keys.addAll(other.changes().entries().keySet());
         return keys.stream()
                 .filter(key -> !change(one, key).equals(change(other, key)))
                 .flatMap(key -> TableKeys.path(key).stream()
-                        .map(path ->
-                                "the first key that differs is " + path + ": " + show(path, change(one, key), schemas)
-                                        + ", and then " + show(path, change(other, key), schemas)))
+                        .map(path -> new Difference(
+                                "the first key that differs is " + path,
+                                show(path, change(one, key), schemas),
+                                show(path, change(other, key), schemas))))
                 .findFirst();
     }
 
@@ -57,12 +72,12 @@ public final class Divergence {
                 .orElse("not written");
     }
 
-    private static Optional<String> first(String what, List<?> one, List<?> other) {
+    private static Optional<Difference> first(String what, List<?> one, List<?> other) {
         for (int at = 0; at < Math.max(one.size(), other.size()); at++) {
             String left = at < one.size() ? one.get(at).toString() : "none";
             String right = at < other.size() ? other.get(at).toString() : "none";
             if (!left.equals(right)) {
-                return Optional.of(what + " " + at + " differs: " + cut(left) + ", and then " + cut(right));
+                return Optional.of(new Difference(what + " " + at + " differs", cut(left), cut(right)));
             }
         }
         return Optional.empty();

@@ -10,6 +10,8 @@ import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.evidence.Offence;
+import io.quorate.protocol.memory.JournalIndex;
+import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -27,6 +29,7 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VotingPower;
+import io.quorate.simulator.cluster.VotePrerequisites;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import java.time.Duration;
 import java.util.BitSet;
@@ -235,7 +238,7 @@ class CheckerTest {
         assertBroken(Invariant.H3_NULLIFY_OR_FINALIZE, () -> checker.sent(1, nullifies(3), true));
         assertBroken(
                 Invariant.DURABLE_PREREQUISITES,
-                () -> checker.checkPrerequisites(1, nullifies(3), Optional.of("a certificate")));
+                () -> new VotePrerequisites(JournalIndex::new, new MemoryBlockStore()).checkVote(1, nullifies(3)));
         assertBroken(Invariant.RUNNING, () -> checker.stopped(0, new IndexOutOfBoundsException("a bug")));
         checker.finalized(2, block(1, id(0), 2_000), List.of());
         checker.restarting(2, Height.ZERO);

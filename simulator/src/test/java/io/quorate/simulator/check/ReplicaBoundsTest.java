@@ -32,9 +32,13 @@ class ReplicaBoundsTest {
     private static final Hash ROOT = Sha256.hash(new byte[] {1});
 
     private static boolean isBroken(int pending, long bytes, long blocks, List<Evidence> evidence, ViewHoldings view) {
-        return ReplicaBounds.violation(
-                        new ReplicaBounds.Held(HERE, pending, bytes, blocks, evidence, List.of(view)), MEMPOOL)
-                .isPresent();
+        try {
+            new ReplicaBounds(0)
+                    .check(new ReplicaBounds.Held(HERE, pending, bytes, blocks, evidence, List.of(view)), MEMPOOL);
+            return false;
+        } catch (Violation e) {
+            return e.invariant() == Invariant.BOUNDED;
+        }
     }
 
     private static ViewHoldings view(long view, int subjects) {

@@ -287,7 +287,7 @@ final class ExplorerReplica implements Network, Observer {
                             one.subject(),
                             relayed || journal.durable().isDurable(one.subject()));
                     if (!old) {
-                        checker.checkPrerequisites(validator, one.subject(), votePrerequisites.lacking(one.subject()));
+                        votePrerequisites.checkVote(validator, one.subject());
                     }
                 });
     }

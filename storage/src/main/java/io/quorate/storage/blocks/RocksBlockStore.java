@@ -32,6 +32,7 @@ import io.quorate.storage.rocks.DatabaseDamage;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.state.RecentState;
 import io.quorate.storage.state.StateView;
+import io.quorate.storage.tree.TreeDamageException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -350,12 +351,12 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /** What is wrong with the state tree. A store that is open for writing rebuilds it. */
-    public Optional<String> treeDamage() {
+    public Optional<TreeDamageException> treeDamage() {
         return recent.treeDamage();
     }
 
     /** Sets a listener that gets the damage when a rebuild of the tree begins, on another thread. */
-    public void onTreeRebuild(Consumer<String> listener) {
+    public void onTreeRebuild(Consumer<TreeDamageException> listener) {
         recent.onTreeRebuild(listener);
     }
 

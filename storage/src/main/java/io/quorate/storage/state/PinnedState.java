@@ -58,7 +58,7 @@ final class PinnedState implements AutoCloseable {
     /** @throws TreeDamageException if the tree is known or found to be damaged */
     <T> T readTree(Function<TreeNode, T> reader) {
         disk.treeDamage().ifPresent(damage -> {
-            throw new TreeDamageException(damage);
+            throw new TreeDamageException(String.valueOf(damage.getMessage()));
         });
         open.readLock().lock();
         try {

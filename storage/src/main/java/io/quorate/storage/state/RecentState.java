@@ -108,10 +108,10 @@ public final class RecentState implements MerkleState, AutoCloseable {
         try {
             StateRecovery.updateTree(memory);
             if (!memory.root().equals(root)) {
-                disk.markTreeDamaged("it does not match the root of block " + height);
+                disk.markTreeDamaged(new TreeDamageException("it does not match the root of block " + height));
             }
         } catch (TreeDamageException e) {
-            disk.markTreeDamaged(String.valueOf(e.getMessage()));
+            disk.markTreeDamaged(e);
         }
     }
 
@@ -201,12 +201,12 @@ public final class RecentState implements MerkleState, AutoCloseable {
     }
 
     /** What is wrong with the tree. The next checkpoint rebuilds it. */
-    public Optional<String> treeDamage() {
+    public Optional<TreeDamageException> treeDamage() {
         return disk.treeDamage();
     }
 
     /** Sets a listener that gets the damage when a rebuild begins, on the writer's thread. */
-    public void onTreeRebuild(Consumer<String> listener) {
+    public void onTreeRebuild(Consumer<TreeDamageException> listener) {
         disk.onRebuild(listener);
     }
 

@@ -38,8 +38,8 @@ public final class RocksStateDisk implements StateDisk, AutoCloseable {
     /** Shared while the database is copied, and exclusive while the tree or the start of the log changes. */
     private final ReadWriteLock copying = new ReentrantReadWriteLock();
 
-    private Optional<String> treeDamage = Optional.empty();
-    private volatile Consumer<String> onRebuild = damage -> {};
+    private Optional<TreeDamageException> treeDamage = Optional.empty();
+    private volatile Consumer<TreeDamageException> onRebuild = damage -> {};
 
     /** Opens the tree beside a database, and changes nothing. */
     public RocksStateDisk(Database database) {
@@ -48,7 +48,7 @@ public final class RocksStateDisk implements StateDisk, AutoCloseable {
         try {
             tree.load();
         } catch (TreeDamageException e) {
-            treeDamage = Optional.ofNullable(e.getMessage());
+            treeDamage = Optional.of(e);
         }
     }
 
@@ -62,18 +62,18 @@ public final class RocksStateDisk implements StateDisk, AutoCloseable {
     }
 
     /** What is wrong with the tree, until it is rebuilt. */
-    synchronized Optional<String> treeDamage() {
+    synchronized Optional<TreeDamageException> treeDamage() {
         return treeDamage;
     }
 
-    synchronized void markTreeDamaged(String damage) {
+    synchronized void markTreeDamaged(TreeDamageException damage) {
         treeDamage = treeDamage.or(() -> Optional.of(damage));
     }
 
     /** Records what a reader has found, unless its tree has been replaced since. */
     synchronized void markTreeDamaged(StoredTree read, TreeDamageException damage) {
         if (tree.sharesFilesWith(read)) {
-            markTreeDamaged(String.valueOf(damage.getMessage()));
+            markTreeDamaged(damage);
         }
     }
 
@@ -83,7 +83,7 @@ public final class RocksStateDisk implements StateDisk, AutoCloseable {
                 + "): a running node rebuilds it; if it is stopped, delete the files tree-* there, and start it");
     }
 
-    void onRebuild(Consumer<String> listener) {
+    void onRebuild(Consumer<TreeDamageException> listener) {
         onRebuild = listener;
     }
 
@@ -107,7 +107,7 @@ public final class RocksStateDisk implements StateDisk, AutoCloseable {
                 tree.write(checkpoint.tree());
                 return;
             } catch (TreeDamageException e) {
-                markTreeDamaged(String.valueOf(e.getMessage()));
+                markTreeDamaged(e);
             }
         }
         treeDamage().ifPresent(onRebuild);

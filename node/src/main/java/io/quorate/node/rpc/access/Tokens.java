@@ -34,6 +34,26 @@ public final class Tokens {
     private final Optional<TokenDirectory> directory;
     private final Map<String, Entry> byHash = new ConcurrentHashMap<>();
 
+    /** Why a token is no longer valid. */
+    public sealed interface Invalid {
+        /** The reason in words for the token's holder. */
+        String text();
+    }
+
+    private record Revoked() implements Invalid {
+        @Override
+        public String text() {
+            return "the token was revoked";
+        }
+    }
+
+    private record Expired(Instant at) implements Invalid {
+        @Override
+        public String text() {
+            return "the token expired at " + at;
+        }
+    }
+
     /** A token that is, or was, valid. */
     public static final class Entry {
         private final Token token;
@@ -53,14 +73,12 @@ public final class Tokens {
             return rights;
         }
 
-        /** Why the token is no longer valid, in words for its holder; empty if it is valid. */
-        public Optional<String> whyInvalid(Instant now) {
+        /** Why the token is no longer valid; empty if it is valid. */
+        public Optional<Invalid> whyInvalid(Instant now) {
             if (revoked) {
-                return Optional.of("the token was revoked");
+                return Optional.of(new Revoked());
             }
-            return token.isExpiredAt(now)
-                    ? Optional.of("the token expired at " + token.expiry().orElseThrow())
-                    : Optional.empty();
+            return token.isExpiredAt(now) ? token.expiry().map(Expired::new) : Optional.empty();
         }
 
         private void revoke() {

@@ -20,6 +20,7 @@ import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Payer;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.health.HealthProblem;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
@@ -106,7 +107,7 @@ final class QuorumMethods {
         Stream<PublicKey> connected =
                 peers.stream().filter(peer -> !peer.isSilent()).flatMap(peer -> peer.key().stream());
         VotingPower power = health.power(ValidatorHealth::isConnected);
-        Optional<String> reason = health.unhealthy();
+        Optional<HealthProblem> reason = health.unhealthy();
         Progress progress = health.progress();
         long views = snapshot.round().epoch().equals(snapshot.finalizedRound().epoch())
                 ? snapshot.round().view().number()
@@ -116,9 +117,10 @@ final class QuorumMethods {
                 BuildInfo.CURRENT.version(),
                 BuildInfo.CURRENT.commit(),
                 reason.isEmpty(),
-                reason,
+                reason.map(HealthProblem::text),
                 // If the node cannot sign, the reason above reports that instead, and this remedy would not match it.
-                health.signing().isFault() ? Optional.empty() : health.remedy(),
+                reason.filter(found -> found.cause() == HealthProblem.Cause.PROGRESS)
+                        .flatMap(found -> health.remedy()),
                 health.notReady().isEmpty(),
                 progress == Progress.FINALIZING,
                 progress.name(),

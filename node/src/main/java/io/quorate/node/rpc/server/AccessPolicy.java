@@ -93,14 +93,14 @@ final class AccessPolicy {
                 ? "a bearer token is required: the node's operator creates one with quorate token create"
                 : known(sent)
                         .flatMap(this::whyInvalid)
-                        .map(why -> why + ": ask the node's operator for a new one")
+                        .map(why -> why.text() + ": ask the node's operator for a new one")
                         .orElse("invalid token: it is revoked, or of another node, or an operator token from before a"
                                 + " restart");
         return HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, reason).with("WWW-Authenticate", "Bearer");
     }
 
     /** Why a token is no longer valid; empty if it is. */
-    Optional<String> whyInvalid(Tokens.Entry token) {
+    Optional<Tokens.Invalid> whyInvalid(Tokens.Entry token) {
         return token.whyInvalid(clock.instant());
     }
 

@@ -1,11 +1,13 @@
 package io.quorate.node.rpc.server;
 
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.quorate.network.http.SocketLimits;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.network.http.SocketService;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
 import io.quorate.protocol.limits.Lease;
@@ -23,7 +25,7 @@ record CallSocket(
         Function<ResourceScope, Lease> shares,
         ResourceScope from,
         Rights rights,
-        Supplier<Optional<String>> tokenProblem,
+        Supplier<Optional<Tokens.Invalid>> tokenProblem,
         SocketLimits limits,
         Drain drain)
         implements SocketService {
@@ -36,8 +38,10 @@ record CallSocket(
     }
 
     @Override
-    public Optional<String> denial() {
-        return tokenProblem.get();
+    public Optional<WebSocketCloseStatus> denial() {
+        return tokenProblem
+                .get()
+                .map(why -> new WebSocketCloseStatus(WebSocketCloseStatus.POLICY_VIOLATION.code(), why.text()));
     }
 
     @Override

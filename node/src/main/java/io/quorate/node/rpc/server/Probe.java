@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.api.json.Json;
 import io.quorate.network.http.HttpAnswer;
+import io.quorate.node.health.HealthProblem;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.metrics.SharedReading;
 import io.quorate.node.rpc.RpcJson;
@@ -24,7 +25,7 @@ final class Probe {
     private final SharedReading<Answers> check;
 
     /** @param problem why the status is 503; empty for 200 */
-    Probe(NodeService node, Workers workers, Function<NodeHealth, Optional<String>> problem) {
+    Probe(NodeService node, Workers workers, Function<NodeHealth, Optional<HealthProblem>> problem) {
         this.check = new SharedReading<>(workers::runShort, () -> answers(node, problem));
     }
 
@@ -38,13 +39,13 @@ final class Probe {
         }
     }
 
-    private static Answers answers(NodeService node, Function<NodeHealth, Optional<String>> problem) {
+    private static Answers answers(NodeService node, Function<NodeHealth, Optional<HealthProblem>> problem) {
         NodeHealth health = node.health();
-        Optional<String> reason = problem.apply(health);
+        Optional<HealthProblem> reason = problem.apply(health);
         HttpResponseStatus status = reason.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
         ObjectNode report = Json.object().put("healthy", reason.isEmpty());
         HttpAnswer brief = HttpAnswer.json(status, RpcJson.write(report));
-        reason.ifPresent(why -> report.put("reason", why));
+        reason.ifPresent(why -> report.put("reason", why.text()));
         report.put("chain", node.genesis().name())
                 .put("height", health.replica().head().height().number());
         health.validators().stream()

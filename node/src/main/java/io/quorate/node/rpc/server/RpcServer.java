@@ -14,6 +14,7 @@ import io.quorate.network.http.HttpService;
 import io.quorate.network.http.SocketService;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.dashboard.Dashboard;
+import io.quorate.node.health.HealthProblem;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Discovery;
@@ -106,7 +107,9 @@ public final class RpcServer implements AutoCloseable {
                 new Probe(
                         node,
                         workers,
-                        health -> drain.probe() ? Optional.of("the node is stopping") : health.notReady()),
+                        health -> drain.probe()
+                                ? Optional.of(new HealthProblem(HealthProblem.Cause.STOPPING, "the node is stopping"))
+                                : health.notReady()),
                 workers,
                 rpc,
                 feed,

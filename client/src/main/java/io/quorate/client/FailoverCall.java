@@ -138,7 +138,7 @@ final class FailoverCall {
         long end = System.nanoTime() + until(deadline).toNanos() / parts;
         boolean sent = false;
         try {
-            if (!last && needsProbe()) {
+            if (!last && needsProbe(node)) {
                 var unused = exchange(
                         node, "system.get_state", withReadOptions(object().put("limit", 0), Consistency.BOUNDED), end);
             }
@@ -155,6 +155,9 @@ final class FailoverCall {
                     kind == MethodKind.READ ? withReadOptions(parameters, consistency) : parameters,
                     kind.isIdempotent() ? end : deadline);
             waitLeft = waitLeft.minus(wait);
+            if (kind == MethodKind.SUBMIT && result.has("receipt")) {
+                session.finalizedAt(node);
+            }
             return accept(new Reply(node, result));
         } catch (RpcErrorException e) {
             if (e.code() == RpcErrorException.STALE && (!sent || kind == MethodKind.READ) && mayHaveSentFalseHeight()) {
@@ -218,7 +221,11 @@ final class FailoverCall {
     }
 
     /** A stale node would accept a write and never finalize it, and would report an old head. A read detects this. */
-    private boolean needsProbe() {
+    private boolean needsProbe(HttpEndpoint node) {
+        if (kind == MethodKind.SUBMIT && waits && session.hasJustFinalized(node)) {
+            // If the node is stale after all, the wait ends without a receipt, and the next node gets the transaction.
+            return false;
+        }
         return kind.isWrite() || (method.equals("chain.head") && consistency != Consistency.STALE);
     }
 
@@ -317,6 +324,6 @@ final class FailoverCall {
         if (refused.isPresent()) {
             throw refused.get();
         }
-        throw new IOException("HTTP status " + status + (text.isEmpty() || text.length() > 200 ? "" : ": " + text));
+        throw new HttpStatusException(status, text);
     }
 }

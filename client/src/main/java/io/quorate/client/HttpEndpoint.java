@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -76,8 +80,12 @@ final class HttpEndpoint {
     @SuppressWarnings("ArrayRecordComponent") // one caller reads it, and a copy may be megabytes
     record Response(int status, byte[] body) {}
 
-    /** Closing the socket aborts all blocking I/O on the connection, including TLS. */
-    private record Connection(Socket socket, DefaultBHttpClientConnection http) {}
+    /**
+     * Closing the socket aborts all blocking I/O on the connection, including TLS.
+     *
+     * @param established is set before the first byte is sent. Unlike the socket's own state, it stays set after closing
+     */
+    private record Connection(Socket socket, DefaultBHttpClientConnection http, AtomicBoolean established) {}
 
     private record Idle(Connection connection, long since) {}
 
@@ -114,7 +122,7 @@ final class HttpEndpoint {
             return exchange.answer();
         } catch (TimeoutException e) {
             connection.socket().close(); // first, so that it cannot connect after the check
-            throw connection.socket().isConnected()
+            throw connection.established().get()
                     ? new HttpTimeoutException("request timed out")
                     : new HttpConnectTimeoutException("connection timed out");
         } catch (ExecutionException e) {
@@ -139,26 +147,26 @@ final class HttpEndpoint {
             }
             found.connection().socket().close();
         }
-        return new Connection(new Socket(), new DefaultBHttpClientConnection(LIMITS));
+        return new Connection(
+                SocketChannel.open().socket(), new DefaultBHttpClientConnection(LIMITS), new AtomicBoolean());
     }
 
-    /**
-     * Polls for a millisecond: the server may have closed the socket, or sent an error that would be read as the next
-     * response.
-     */
-    private static boolean isReusable(Socket socket) throws IOException {
-        socket.setSoTimeout(1);
+    /** The server may have closed the socket, or sent an error that would be read as the next response. */
+    private static boolean isReusable(Socket socket) {
+        SocketChannel channel = socket.getChannel();
         try {
-            var unused = socket.getInputStream().read();
-            return false;
+            // A read with a timeout would add at least a millisecond to every call.
+            channel.configureBlocking(false);
+            int read = channel.read(ByteBuffer.allocate(1));
+            channel.configureBlocking(true);
+            return read == 0;
         } catch (IOException e) {
-            socket.setSoTimeout(0);
-            return e instanceof SocketTimeoutException;
+            return false;
         }
     }
 
     private Exchange exchange(Connection connection, byte[] json) throws IOException, HttpException {
-        if (!connection.socket().isConnected()) {
+        if (!connection.established().get()) {
             connect(connection);
         }
         ClassicHttpRequest request = new BasicClassicHttpRequest("POST", url);
@@ -171,7 +179,7 @@ final class HttpEndpoint {
         HttpCoreContext context = HttpCoreContext.create();
         HTTP.preProcess(request, HEADERS, context);
         // The response is not closed, because that would read it to its end, however long it is.
-        ClassicHttpResponse response = HTTP.execute(request, connection.http(), context);
+        ClassicHttpResponse response = execute(request, connection, context);
         HttpEntity entity = response.getEntity();
         byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(maxBytes + 1);
         if (body.length > maxBytes) {
@@ -180,6 +188,19 @@ final class HttpEndpoint {
         return new Exchange(
                 new Response(response.getCode(), redacted(response.getCode(), body, token)),
                 HTTP.keepAlive(request, response, connection.http(), context));
+    }
+
+    private static ClassicHttpResponse execute(
+            ClassicHttpRequest request, Connection connection, HttpCoreContext context)
+            throws IOException, HttpException {
+        try {
+            return HTTP.execute(request, connection.http(), context);
+        } catch (IOException e) {
+            // A channel reports a broken pipe as a plain IOException, which callers would take for an invalid response.
+            throw e.getClass() == IOException.class
+                    ? (IOException) new SocketException(e.getMessage()).initCause(e)
+                    : e;
+        }
     }
 
     /** An error page may repeat the request's headers, and its text ends up in messages. */
@@ -202,6 +223,7 @@ final class HttpEndpoint {
         } catch (IOException e) {
             throw (ConnectException) new ConnectException(e.getMessage()).initCause(e);
         }
+        connection.established().set(true);
         socket.setTcpNoDelay(true);
         connection.http().bind(tls ? startTls(socket, port) : socket);
     }

@@ -92,7 +92,7 @@ public final class RpcConnection {
      */
     public RpcConnection(List<Node> nodes, Duration timeout) {
         this(
-                new Session(nodes),
+                new Session(nodes, System::nanoTime),
                 min(timeout, MAX_TIMEOUT),
                 Consistency.BOUNDED,
                 System.nanoTime() + MAX_TIMEOUT.toNanos());

@@ -4,20 +4,32 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /** The nodes of a client, the one that it prefers, and the heights that its reads must include. Thread-safe. */
 final class Session {
+    /** How long a node counts as up to date after it has reported a submitted transaction as final. */
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final List<HttpEndpoint> endpoints;
+    private final Map<HttpEndpoint, Long> lastFinalized = new ConcurrentHashMap<>();
+    private final LongSupplier nanos;
     private final AtomicInteger preferred = new AtomicInteger();
     private final AtomicLong required = new AtomicLong();
-    private final ReportedHeights reported = new ReportedHeights(System::nanoTime);
+    private final ReportedHeights reported;
 
-    Session(List<RpcConnection.Node> nodes) {
+    /** @param nanos a monotonic clock */
+    Session(List<RpcConnection.Node> nodes, LongSupplier nanos) {
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("at least one node is required");
         }
+        this.nanos = nanos;
+        this.reported = new ReportedHeights(nanos);
         this.endpoints = nodes.stream()
                 .map(node -> new HttpEndpoint(node, RpcConnection.MAX_RESPONSE_BYTES))
                 .toList();
@@ -42,6 +54,16 @@ final class Session {
     void avoid(HttpEndpoint node) {
         int index = endpoints.indexOf(node);
         preferred.compareAndSet(index, (index + 1) % endpoints.size());
+    }
+
+    /** Notes that a node has reported a submitted transaction as final. */
+    void finalizedAt(HttpEndpoint node) {
+        lastFinalized.put(node, nanos.getAsLong());
+    }
+
+    boolean hasJustFinalized(HttpEndpoint node) {
+        Long last = lastFinalized.get(node);
+        return last != null && nanos.getAsLong() - last < FRESH_NANOS;
     }
 
     /** The height that the application has demanded. Unlike the word of a node, it is never dropped. */

@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -318,5 +319,41 @@ class FailoverTest {
                             .await(transaction, Duration.ofMinutes(1)))
                     .isInstanceOf(HttpTimeoutException.class);
         }
+    }
+
+    @Test
+    void aNodeThatHasJustFinalizedIsNotProbedBeforeASubmissionThatWaits() throws Exception {
+        List<String> methods = new CopyOnWriteArrayList<>();
+        String url = serve(call -> {
+            methods.add(call.path("method").asText());
+            return executed();
+        });
+        AtomicLong nanos = new AtomicLong();
+        Session session = new Session(
+                List.of(new RpcConnection.Node(url, Optional.empty()), new RpcConnection.Node(DOWN, Optional.empty())),
+                nanos::get);
+        Duration wait = Duration.ofSeconds(30);
+        submit(session, wait);
+        methods.clear();
+
+        submit(session, wait);
+        assertThat(methods).containsExactly("tx.submit");
+
+        methods.clear();
+        submit(session, Duration.ZERO);
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+        submit(session, wait);
+        assertThat(methods).containsExactly("system.get_state", "tx.submit", "system.get_state", "tx.submit");
+    }
+
+    private static void submit(Session session, Duration wait) throws Exception {
+        new FailoverCall(
+                        session,
+                        Consistency.BOUNDED,
+                        "tx.submit",
+                        RpcConnection.parameters(),
+                        Duration.ofMinutes(1),
+                        wait)
+                .run();
     }
 }

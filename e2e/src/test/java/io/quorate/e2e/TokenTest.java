@@ -130,10 +130,11 @@ class TokenTest {
             String bench = "bench --duration 1s --warmup 0s" + url;
 
             succeed(bench + trust + " --rpc-token-file " + token);
-            assertThat(fail(1, bench)).contains("CERTIFICATE_NOT_VERIFIED", "--rpc-ca-file");
-            assertThat(fail(1, bench.replace("localhost", "127.0.0.1") + trust)).contains("CERTIFICATE_NOT_VERIFIED");
+            assertThat(fail(1, bench)).contains("certificate verification failed", "--rpc-ca-file");
+            assertThat(fail(1, bench.replace("localhost", "127.0.0.1") + trust))
+                    .contains("certificate verification failed");
             succeed("token revoke bench" + url + trust);
-            assertThat(fail(1, bench + trust + " --rpc-token-file " + token)).contains("HTTP_401", "--rpc-token-file");
+            assertThat(fail(1, bench + trust + " --rpc-token-file " + token)).contains("HTTP 401", "--rpc-token-file");
 
             Files.writeString(tls.key(), "");
             cluster.await(

@@ -1,7 +1,5 @@
 package io.quorate.cli.bench;
 
-import io.netty.util.internal.logging.InternalLoggerFactory;
-import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.quorate.api.text.Durations;
 import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.cli.options.KeyFiles;
@@ -58,13 +56,10 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int MAX_SENDERS = 10_000;
     private static final int OPEN_SENDERS = 16;
 
-    /** All are looked up in one batch of calls. */
-    private static final int MAX_KEY_FILES = 64;
-
     private static final double MAX_RATE = 1_000_000;
 
     /** Below the default limit of connections to a node, 1,000. */
-    private static final int MAX_CLIENTS_PER_NODE = 900;
+    static final int MAX_CLIENTS_PER_NODE = 900;
 
     private static final Duration MIN_DURATION = Duration.ofMillis(100);
     private static final Duration MAX_DURATION = Duration.ofHours(24);
@@ -176,8 +171,6 @@ public final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         BenchOptions options = options();
-        // Netty's warnings go to standard error, because standard output is for the result only.
-        InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         file.ifPresent(BenchCommand::checkWritable);
         Instant time = Instant.now();
         try (Interruption interruption = Interruption.listen()) {
@@ -209,14 +202,14 @@ public final class BenchCommand implements Callable<Integer> {
 
     private BenchOptions options() {
         List<String> problems = new ArrayList<>();
-        List<NodeAddress> nodes = new ArrayList<>();
+        List<RpcConnection.Node> nodes = new ArrayList<>();
         Credentials credentials = access.credentials();
         Credentials.refusePasswords(rpc);
         for (String url : rpc) {
             try {
-                nodes.add(NodeAddress.parse(url, credentials));
-            } catch (IllegalArgumentException e) {
-                problems.add("--rpc " + RpcConnection.redacted(url) + " " + e.getMessage());
+                nodes.add(credentials.at(url));
+            } catch (OperatorException e) {
+                problems.add(String.valueOf(e.getMessage()));
             }
         }
         int senders = clients.orElse(rate.isPresent() ? OPEN_SENDERS : 1);
@@ -230,8 +223,7 @@ public final class BenchCommand implements Callable<Integer> {
                     problems,
                     senders >= 1 && senders <= maxClients,
                     "--clients",
-                    "between 1 and " + maxClients + " (" + MAX_CLIENTS_PER_NODE
-                            + " per --rpc); for more load use --rate");
+                    "between 1 and " + maxClients + " (" + MAX_CLIENTS_PER_NODE + " per --rpc)");
         }
         check(problems, size >= 0 && size <= 32_768, "--size", "between 0 and 32768");
         check(
@@ -240,7 +232,6 @@ public final class BenchCommand implements Callable<Integer> {
                 "--operations",
                 "between 1 and " + MAX_OPERATIONS);
         check(problems, keys >= 1, "--keys", "at least 1");
-        check(problems, keyFiles.size() <= MAX_KEY_FILES, "--key-file", "given at most " + MAX_KEY_FILES + " times");
         check(
                 problems,
                 passphraseFiles.size() == keyFiles.size() || passphraseFiles.size() <= Math.min(1, keyFiles.size()),

@@ -1,5 +1,6 @@
 package io.quorate.cli.bench;
 
+import io.quorate.client.RpcConnection;
 import io.quorate.crypto.signature.Signer;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  * @param timeout maximum time for a transaction to become final
  */
 record BenchOptions(
-        List<NodeAddress> nodes,
+        List<RpcConnection.Node> nodes,
         Pace pace,
         int senders,
         List<Signer> signers,

@@ -32,7 +32,7 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
                 .put("jdk", machineInfo.jdk())
                 .put("os", machineInfo.os());
         var nodes = out.put("chainId", run.chain()).putArray("nodes");
-        options.nodes().forEach(node -> nodes.add(node.toString()));
+        options.nodes().forEach(node -> nodes.add(node.toString().replaceFirst("/$", "")));
         ObjectNode load = out.put("nodesUsed", run.nodes()).putObject("load");
         if (options.pace() instanceof Pace.Open open) {
             load.put("kind", "open").put("transactionsPerSecond", open.perSecond());

@@ -1,47 +1,35 @@
 package io.quorate.cli.bench;
 
-import io.netty.channel.EventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.cli.bench.BenchOptions.Pace;
-import io.quorate.cli.bench.ChainProbe.Found;
-import io.quorate.cli.rpc.RpcClient;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.network.transport.Transport;
+import io.quorate.client.RpcConnection;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
-import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Runs one benchmark: asks the nodes for their chain, generates the load and collects the measurement. Blocks the
- * calling thread, which must not be the event loop's.
+ * calling thread.
  */
 record BenchRun(
         BenchOptions options,
-        EventLoop loop,
+        ScheduledExecutorService loop,
         Consumer<String> notes,
         Consumer<Progress> progress,
         Interruption interruption) {
-    /** Maximum number of connections to each node in an open loop. */
-    private static final int OPEN_CONNECTIONS = 256;
 
     /** Time until a transaction expires. Short, because nodes remember a transaction until it expires. */
     private static final Duration TRANSACTION_LIFETIME = Duration.ofMinutes(2);
@@ -55,8 +43,8 @@ record BenchRun(
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long DRAIN_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** Real time, on the thread of a Netty event loop. */
-    private record LoopTimeline(EventLoop loop) implements Timeline {
+    /** Real time, on the only thread of an executor. */
+    private record LoopTimeline(ScheduledExecutorService loop) implements Timeline {
         @Override
         public long nanos() {
             return System.nanoTime();
@@ -82,168 +70,65 @@ record BenchRun(
     static Finished run(
             BenchOptions options, Consumer<String> notes, Consumer<Progress> progress, Interruption interruption)
             throws InterruptedException {
-        MultiThreadIoEventLoopGroup group = Transport.BEST.eventLoops(1, "bench");
+        // Outcomes that arrive after the end of the run are dropped.
+        ScheduledExecutorService loop = new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
         try {
-            return new BenchRun(options, group.next(), notes, progress, interruption).run();
+            return new BenchRun(options, loop, notes, progress, interruption).run();
         } finally {
-            var unused = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            loop.shutdownNow();
         }
     }
 
     private Finished run() throws InterruptedException {
-        Map<NettyHttpPool, Found.Chain> chains = probe();
-        NettyHttpPool first = chains.keySet().iterator().next();
-        Found.Chain chain = chains.values().iterator().next();
-        BenchWorkload benchWorkload = workload(chain, chains.values(), senders(first, chain));
-        int bytes = benchWorkload.transaction().size();
+        ChainProbe probe = ChainProbe.of(options.nodes(), notes);
+        BenchWorkload benchWorkload = workload(probe, probe.senders(options.signers(), options.senders()));
+        int bytes = benchWorkload.get().size();
+        Timeline timeline = new LoopTimeline(loop);
+        // In a closed loop, one node must be able to take all clients, in case no other answers.
+        int maxPending =
+                options.pace() instanceof Pace.Closed closed ? closed.clients() : BenchCommand.MAX_CLIENTS_PER_NODE;
+        ExecutorService callers = Executors.newCachedThreadPool();
         try (PresignedTransactions presigned = PresignedTransactions.start(benchWorkload, presignedCount(bytes))) {
             List<NodeLink> links = new ArrayList<>();
-            List<HttpPool> pools = new ArrayList<>(chains.keySet());
-            while (links.size() < pools.size()) {
-                links.add(
-                        new RpcLink(new FailoverPool(List.copyOf(pools), System::nanoTime), options.timeout(), bytes));
-                Collections.rotate(pools, -1);
+            List<RpcConnection.Node> nodes = new ArrayList<>(probe.nodes());
+            while (links.size() < nodes.size()) {
+                links.add(new RpcLink(timeline, callers, presigned, nodes, maxPending, options.timeout()));
+                Collections.rotate(nodes, -1);
             }
-            Measurement measurement = measure(links, presigned);
-            return new Finished(measurement, chain.id().toString(), bytes, links.size(), interruption.isRequested());
+            Measurement measurement = measure(timeline, links);
+            return new Finished(measurement, probe.chain().toString(), bytes, links.size(), interruption.isRequested());
+        } finally {
+            callers.shutdownNow();
         }
     }
 
-    private Map<NettyHttpPool, Found.Chain> probe() throws InterruptedException {
-        Map<NettyHttpPool, NodeAddress> nodes = new LinkedHashMap<>();
-        Map<NettyHttpPool, CompletableFuture<Found>> answers = new LinkedHashMap<>();
-        List<String> unavailable = new ArrayList<>();
-        for (NodeAddress node : options.nodes()) {
-            InetSocketAddress address = node.resolve();
-            if (address.isUnresolved()) {
-                unavailable.add(node + " (no such host)");
-                continue;
-            }
-            NettyHttpPool pool = new NettyHttpPool(node, address, loop, connections());
-            nodes.put(pool, node);
-            answers.put(
-                    pool,
-                    onLoop(() -> ChainProbe.ask(
-                            pool,
-                            options.signers().stream().map(Signer::publicKey).toList())));
-        }
-        Map<NettyHttpPool, Found.Chain> chains = new LinkedHashMap<>();
-        String advice = "start a node, or specify another with --rpc URL";
-        for (Map.Entry<NettyHttpPool, CompletableFuture<Found>> each : answers.entrySet()) {
-            Found found = each.getValue().join();
-            if (found instanceof Found.Chain chain) {
-                chains.put(each.getKey(), chain);
-            } else {
-                String kind = ((Found.Failed) found).kind();
-                Optional<String> hint = FailureKinds.accessReason(kind).map(RpcClient::advice);
-                advice = hint.orElse(advice);
-                unavailable.add(nodes.get(each.getKey()) + " (" + kind + ")");
-            }
-        }
-        String unavailableText = String.join(", ", unavailable);
-        if (chains.isEmpty()) {
-            throw OperatorException.failure("cannot connect to " + unavailableText + ": " + advice);
-        }
-        if (chains.values().stream().map(Found.Chain::id).distinct().count() > 1) {
-            throw OperatorException.failure("the --rpc nodes are on different chains: use nodes of a single chain");
-        }
-        if (!unavailable.isEmpty()) {
-            notes.accept("continuing without " + unavailableText);
-        }
-        return chains;
-    }
-
-    private int connections() {
-        if (options.pace() instanceof Pace.Closed closed) {
-            // One node must be able to take all clients, in case no other answers.
-            return closed.clients();
-        }
-        return OPEN_CONNECTIONS;
-    }
-
-    private BenchWorkload workload(Found.Chain chain, Iterable<Found.Chain> chains, List<BenchSender> senders) {
-        BlockTime latest = new BlockTime(System.currentTimeMillis());
-        for (Found.Chain each : chains) {
-            latest = BlockTime.max(latest, each.head());
-        }
-        BlockTime base = latest.plus(TRANSACTION_LIFETIME);
+    private BenchWorkload workload(ChainProbe probe, List<BenchSender> senders) {
+        BlockTime base = probe.time().plus(TRANSACTION_LIFETIME);
         long start = System.nanoTime();
         Supplier<BlockTime> expiry = () -> base.plus(Duration.ofNanos(System.nanoTime() - start));
         try {
-            return new BenchWorkload(options.shape(), chain.id(), expiry, senders, new SecureRandom());
+            return new BenchWorkload(options.shape(), probe.chain(), expiry, senders, new SecureRandom());
         } catch (IllegalArgumentException e) {
             throw OperatorException.usage("--size or --operations is too large: " + e.getMessage());
         }
-    }
-
-    private List<BenchSender> senders(NettyHttpPool node, Found.Chain chain) throws InterruptedException {
-        if (!options.signers().isEmpty()) {
-            return senders(options.signers(), chain.keys());
-        }
-        List<Signer> candidates = chain.operator().development() ? developmentKeys(chain.operator()) : List.of();
-        Found found = onLoop(() -> ChainProbe.ask(
-                        node, candidates.stream().map(Signer::publicKey).toList()))
-                .join();
-        if (!(found instanceof Found.Chain answer)) {
-            throw OperatorException.failure(
-                    "the node stopped answering (" + ((Found.Failed) found).kind() + "): try again");
-        }
-        List<Signer> signers = new ArrayList<>();
-        List<Identity> identities = new ArrayList<>();
-        for (int at = 0; at < candidates.size(); at++) {
-            if (answer.keys().get(at).operator()) {
-                signers.add(candidates.get(at));
-                identities.add(answer.keys().get(at));
-            }
-        }
-        if (signers.isEmpty()) {
-            throw OperatorException.usage(
-                    "only members write to this chain: pass an operator or instance key with --key-file FILE,"
-                            + " such as keystore/operator.json in a node's base path");
-        }
-        return senders(signers, identities);
-    }
-
-    private List<BenchSender> senders(List<Signer> signers, List<Identity> identities) {
-        SecureRandom random = new SecureRandom();
-        return IntStream.range(0, Math.max(options.senders(), signers.size()))
-                .map(at -> at % signers.size())
-                .mapToObj(at -> BenchSender.of(signers.get(at), identities.get(at), random))
-                .toList();
-    }
-
-    /** The public operator keys, in the signature scheme of the node's own operator key. */
-    private static List<Signer> developmentKeys(Identity ofNode) {
-        SignatureScheme scheme = SignatureSchemes.IDS.stream()
-                .flatMap(id -> SignatureSchemes.byId(id).stream())
-                .filter(ofNode.publicKey()::isHashedAddressIn)
-                .findFirst()
-                .orElseGet(SignatureSchemes::ed25519);
-        return Stream.of(DevelopmentKeys.values())
-                .map(keys -> keys.operator(scheme).signer())
-                .toList();
     }
 
     private int presignedCount(int transactionBytes) {
         double wanted = options.pace() instanceof Pace.Open open
                 ? open.perSecond() * PRESIGNED_SECONDS
                 : (double) PRESIGNED_PER_CLIENT * ((Pace.Closed) options.pace()).clients();
-        // A transaction is kept in hexadecimal: two characters for each byte.
-        int fitting = MAX_PRESIGNED_BYTES / (2 * transactionBytes);
+        int fitting = MAX_PRESIGNED_BYTES / transactionBytes;
         return (int) Math.max(1, Math.min(wanted, Math.min(MAX_PRESIGNED, fitting)));
     }
 
-    private Measurement measure(List<NodeLink> links, Supplier<SignedTransaction> transactions)
-            throws InterruptedException {
-        Timeline timeline = new LoopTimeline(loop);
+    private Measurement measure(Timeline timeline, List<NodeLink> links) throws InterruptedException {
         long start = timeline.nanos();
         long from = start + options.times().warmup().toNanos();
         long end = from + options.times().duration().toNanos();
         Recorder recorder = new Recorder(from);
         LoadGenerator loadGenerator = options.pace() instanceof Pace.Open open
-                ? new OpenLoop(
-                        timeline, links, transactions, recorder, options.times().rampUp(), open.perSecond())
-                : new ClosedLoop(timeline, links, transactions, recorder, ((Pace.Closed) options.pace()).clients());
+                ? new OpenLoop(timeline, links, recorder, options.times().rampUp(), open.perSecond())
+                : new ClosedLoop(timeline, links, recorder, ((Pace.Closed) options.pace()).clients());
         var unused = onLoop(started(loadGenerator));
         watch(timeline, recorder, start, end);
         var unusedToo = onLoop(() -> {
@@ -289,6 +174,10 @@ record BenchRun(
     }
 
     private <T> T onLoop(Callable<T> task) throws InterruptedException {
-        return loop.submit(task).sync().getNow();
+        try {
+            return loop.submit(task).get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * Creates signed transactions that write random values. Senders are used round-robin. Each overwrites a fixed set of
  * new keys, so that the chain's state stops growing. Thread-safe.
  */
-final class BenchWorkload implements Supplier<SignedTransaction> {
+final class BenchWorkload implements Supplier<Transaction> {
 
     private final Shape shape;
     private final ChainId chain;
@@ -48,15 +48,11 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
         this.expiry = expiry;
         this.random = new SplittableRandom(random.nextLong());
         this.senders = List.copyOf(senders);
-        var unused = transaction();
+        var unused = get();
     }
 
     @Override
-    public synchronized SignedTransaction get() {
-        return SignedTransaction.of(transaction());
-    }
-
-    synchronized Transaction transaction() {
+    public synchronized Transaction get() {
         long number = count++;
         int sender = (int) (number % senders.size());
         long firstKey = number / senders.size() * shape.operations();

@@ -1,82 +1,120 @@
 package io.quorate.cli.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.Identity;
-import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.ChainAnswers.Head;
-import io.quorate.cli.bench.HttpPool.Reply;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcConnection;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Asks a node for its chain id, the time of its newest block, and whose some keys are. */
-final class ChainProbe {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int CALL_CHARACTERS = 256;
-    private static final int FIXED_CALLS = 3;
+/**
+ * What the nodes report before a run.
+ *
+ * @param nodes those that have answered, at least one
+ * @param time the later of this machine's clock and the time of their newest final block
+ */
+record ChainProbe(List<RpcConnection.Node> nodes, ChainId chain, BlockTime time) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private ChainProbe() {}
-
-    sealed interface Found {
-        /**
-         * The node's chain, and the time of its newest final block.
-         *
-         * @param operator the identity of the node's own operator key
-         * @param keys the identities of the keys that were asked for, in their order
-         */
-        record Chain(ChainId id, BlockTime head, Identity operator, List<Identity> keys) implements Found {}
-
-        record Failed(String kind) implements Found {}
-    }
-
-    /** Sends the calls. Must be called on the pool's thread, which also completes the result. */
-    static CompletableFuture<Found> ask(HttpPool httpPool, List<PublicKey> keys) {
-        CompletableFuture<Found> found = new CompletableFuture<>();
-        Calls calls = new Calls(CALL_CHARACTERS)
-                .call("system.get_state", "{\"limit\":0,\"consistency\":\"stale\"}")
-                .call("chain.head", "{}")
-                .call("system.identity", "{}");
-        keys.forEach(key -> calls.call(
-                "system.identity", "{\"publicKey\":\"" + key.address().toHex() + "\"}"));
-        httpPool.post(calls.body(), TIMEOUT.toNanos(), reply -> {
-            if (reply instanceof Reply.Body body) {
-                found.complete(read(BatchAnswers.read(body.bytes(), FIXED_CALLS + keys.size())));
-            } else {
-                found.complete(
-                        new Found.Failed(reply instanceof Reply.Lost lost ? lost.kind() : FailureKinds.MALFORMED));
+    /**
+     * Asks each node for its chain.
+     *
+     * @param notes is told of the nodes that are left out
+     * @throws OperatorException if no node answers, or the nodes are on different chains
+     */
+    static ChainProbe of(List<RpcConnection.Node> all, Consumer<String> notes) throws InterruptedException {
+        List<RpcConnection.Node> nodes = new ArrayList<>();
+        Set<ChainId> chains = new HashSet<>();
+        Map<String, String> failures = new LinkedHashMap<>();
+        BlockTime time = new BlockTime(System.currentTimeMillis());
+        for (RpcConnection.Node node : all) {
+            RpcClient client = client(node);
+            try {
+                chains.add(client.typed("system.get_state", QuorateClient::chain));
+                time = BlockTime.max(
+                        time, client.call("chain.head", Head.class).header().timeMillis());
+                nodes.add(node);
+            } catch (OperatorException e) {
+                failures.put(client.shown(), String.valueOf(e.getMessage()));
             }
-        });
-        return found;
+        }
+        if (nodes.isEmpty()) {
+            throw OperatorException.failure(String.join("; ", failures.values()));
+        }
+        if (chains.size() > 1) {
+            throw OperatorException.failure("the --rpc nodes are on different chains: use nodes of a single chain");
+        }
+        failures.forEach((url, reason) -> notes.accept("continuing without " + url + ": " + reason));
+        return new ChainProbe(List.copyOf(nodes), chains.iterator().next(), time);
     }
 
-    private static Identity identity(JsonNode answer) {
-        return Json.parseAnswer(BatchAnswers.result(answer), Identity.class);
+    private static RpcClient client(RpcConnection.Node node) {
+        return new RpcClient(new RpcConnection(List.of(node), TIMEOUT));
     }
 
-    private static Found read(List<JsonNode> answers) {
-        JsonNode state = BatchAnswers.result(answers.get(0));
-        if (state.isMissingNode()) {
-            return new Found.Failed(BatchAnswers.kind(answers.get(0)));
+    /**
+     * Shares keys among at least this many senders.
+     *
+     * @param given the keys; if there are none, the operator keys of a development chain
+     * @throws OperatorException if there is no key, or a given one may not write
+     */
+    List<BenchSender> senders(List<Signer> given, int count) throws InterruptedException {
+        RpcClient client = client(nodes.get(0));
+        List<Signer> signers = new ArrayList<>();
+        List<Identity> identities = new ArrayList<>();
+        for (Signer signer :
+                given.isEmpty() ? developmentKeys(client.call("system.identity", Identity.class)) : given) {
+            ObjectNode key =
+                    Json.object().put("publicKey", signer.publicKey().address().toHex());
+            Identity identity = client.call("system.identity", key, Identity.class);
+            if (identity.operator() || !given.isEmpty()) {
+                signers.add(signer);
+                identities.add(identity);
+            }
         }
-        JsonNode head = BatchAnswers.result(answers.get(1));
-        try {
-            // A chain without a final block has no head. Its first block takes the clock's time.
-            BlockTime time = head.isMissingNode()
-                    ? new BlockTime(0)
-                    : Json.parseAnswer(head, Head.class).header().timeMillis();
-            Identity operator = identity(answers.get(2));
-            List<Identity> keys =
-                    answers.stream().skip(FIXED_CALLS).map(ChainProbe::identity).toList();
-            return Json.parseAnswer(state, State.class)
-                    .summary()
-                    .<Found>map(summary -> new Found.Chain(summary.chainId(), time, operator, keys))
-                    .orElseGet(() -> new Found.Failed(FailureKinds.MALFORMED));
-        } catch (IllegalArgumentException e) {
-            return new Found.Failed(FailureKinds.MALFORMED);
+        if (signers.isEmpty()) {
+            throw OperatorException.usage(
+                    "only members write to this chain: pass an operator or instance key with --key-file FILE,"
+                            + " such as keystore/operator.json in a node's base path");
         }
+        SecureRandom random = new SecureRandom();
+        return IntStream.range(0, Math.max(count, signers.size()))
+                .map(at -> at % signers.size())
+                .mapToObj(at -> BenchSender.of(signers.get(at), identities.get(at), random))
+                .toList();
+    }
+
+    /** The public operator keys, in the signature scheme of the node's own operator key. */
+    private static List<Signer> developmentKeys(Identity ofNode) {
+        if (!ofNode.development()) {
+            return List.of();
+        }
+        SignatureScheme scheme = SignatureSchemes.IDS.stream()
+                .flatMap(id -> SignatureSchemes.byId(id).stream())
+                .filter(ofNode.publicKey()::isHashedAddressIn)
+                .findFirst()
+                .orElseGet(SignatureSchemes::ed25519);
+        return Stream.of(DevelopmentKeys.values())
+                .map(keys -> keys.operator(scheme).signer())
+                .toList();
     }
 }

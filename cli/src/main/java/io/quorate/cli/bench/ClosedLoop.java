@@ -1,7 +1,6 @@
 package io.quorate.cli.bench;
 
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Load from a fixed number of clients. Each client sends a transaction to its node, waits until it is final, and sends
@@ -16,20 +15,14 @@ final class ClosedLoop implements LoadGenerator {
 
     private final Timeline timeline;
     private final List<NodeLink> links;
-    private final Supplier<SignedTransaction> transactions;
     private final Recorder recorder;
     private final int clients;
     private boolean stopped;
 
-    ClosedLoop(
-            Timeline timeline,
-            List<NodeLink> links,
-            Supplier<SignedTransaction> transactions,
-            Recorder recorder,
-            int clients) {
+    ClosedLoop(Timeline timeline, List<NodeLink> links, Recorder recorder, int clients) {
+
         this.timeline = timeline;
         this.links = List.copyOf(links);
-        this.transactions = transactions;
         this.recorder = recorder;
         this.clients = clients;
     }
@@ -59,7 +52,7 @@ final class ClosedLoop implements LoadGenerator {
         }
         long start = timeline.nanos();
         recorder.sent(1);
-        nodeLink.send(List.of(transactions.get()), (index, transactionOutcome) -> {
+        nodeLink.send(transactionOutcome -> {
             long now = timeline.nanos();
             recorder.ended(start, now, transactionOutcome);
             if (transactionOutcome instanceof TransactionOutcome.Final) {

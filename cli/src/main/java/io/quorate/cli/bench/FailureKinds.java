@@ -1,14 +1,21 @@
 package io.quorate.cli.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.netty.handler.ssl.NotSslRecordException;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.client.AccessException.Reason;
-import java.security.cert.CertificateException;
+import io.quorate.client.AccessException;
+import io.quorate.client.HttpStatusException;
+import io.quorate.client.RpcErrorException;
+import io.quorate.client.Submission;
+import io.quorate.protocol.types.RejectionCode;
+import io.quorate.protocol.types.TransactionResult;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.http.HttpTimeoutException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLException;
 
 /** Names of failure kinds in the result: codes of the ledger and the RPC, and those defined here. */
 final class FailureKinds {
@@ -21,64 +28,51 @@ final class FailureKinds {
     /** The response violates JSON-RPC or the method's schema. */
     static final String MALFORMED = "MALFORMED_ANSWER";
 
-    static final String CERTIFICATE = "CERTIFICATE_NOT_VERIFIED";
-    static final String TLS = "TLS_HANDSHAKE_FAILED";
-
     private static final Pattern CODE = Pattern.compile("[A-Z][A-Z0-9_]{0,39}");
 
     private FailureKinds() {}
 
-    /** The kind of a failure of a connection. */
-    static String of(Throwable failure) {
-        String kind = CONNECTION_LOST;
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateException) {
-                return CERTIFICATE;
-            }
-            if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
-                kind = TLS;
-            }
+    /** The kind of a call that got no JSON-RPC response. */
+    static String of(IOException failure) {
+        if (failure instanceof AccessException access) {
+            return access.reason().name();
         }
-        return kind;
-    }
-
-    /** Why a node cannot be used, if the reason is not that it is absent. */
-    static Optional<Reason> accessReason(String kind) {
-        return Optional.ofNullable(
-                switch (kind) {
-                    case CERTIFICATE -> Reason.CERTIFICATE;
-                    case TLS, "HTTP_400" -> Reason.TLS;
-                    case "HTTP_401" -> Reason.AUTHENTICATION;
-                    case "HTTP_403" -> Reason.FORBIDDEN;
-                    case "HTTP_502", "HTTP_504" -> Reason.PROXY_UNAVAILABLE;
-                    default -> kind.matches("HTTP_(3..|407)") ? Reason.PROXY_REFUSED : null;
-                });
-    }
-
-    static String http(int status) {
-        return "HTTP_" + status;
+        if (failure instanceof HttpStatusException http && http.status() != 200) {
+            return "HTTP_" + http.status();
+        }
+        if (failure instanceof HttpTimeoutException) {
+            return NO_ANSWER;
+        }
+        if (failure instanceof ConnectException) {
+            return CONNECTION_REFUSED;
+        }
+        return failure instanceof SocketException || failure instanceof EOFException || failure instanceof SSLException
+                ? CONNECTION_LOST
+                : MALFORMED;
     }
 
     /** The kind of a JSON-RPC error object: the ledger's code if there is one, otherwise the RPC's. */
-    static String of(JsonNode error) {
-        String code = error.path("data").path("code").asText();
-        if (CODE.matcher(code).matches()) {
-            return code;
-        }
-        JsonNode number = error.path("code");
-        if (!number.isInt()) {
-            return MALFORMED;
+    static String of(RpcErrorException error) {
+        Optional<String> code = error.data("code").filter(CODE.asMatchPredicate());
+        if (code.isPresent()) {
+            return code.get();
         }
         return Arrays.stream(ErrorCode.values())
-                .filter(known -> known.number() == number.intValue())
+                .filter(known -> known.number() == error.code())
                 .map(ErrorCode::name)
                 .findFirst()
-                .orElse("RPC_" + number.intValue());
+                .orElse(error.code() == 0 ? MALFORMED : "RPC_" + error.code());
     }
 
-    /** The kind of a final transaction that failed, from its receipt. */
-    static String ofReceipt(JsonNode receipt) {
-        String code = receipt.path("code").asText();
-        return CODE.matcher(code).matches() ? code : MALFORMED;
+    /** The kind of a transaction that the node did not report as successful. */
+    static String of(Submission submission) {
+        if (submission instanceof Submission.Final done && done.result() instanceof TransactionResult.Failed failed) {
+            return CODE.matcher(failed.code()).matches() ? failed.code() : MALFORMED;
+        }
+        if (submission instanceof Submission.Pending) {
+            return ErrorCode.NOT_FINAL_IN_TIME.name();
+        }
+        return (submission instanceof Submission.Pruned ? RejectionCode.ALREADY_EXECUTED : RejectionCode.EXPIRED)
+                .name();
     }
 }

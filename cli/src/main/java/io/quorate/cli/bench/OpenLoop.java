@@ -1,21 +1,16 @@
 package io.quorate.cli.bench;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
- * Load at a fixed rate, independent of how fast the network is. The rate rises at the start (see {@link SendSchedule}).
- * Transactions that are due within ten milliseconds go to one node in one request; the nodes take turns. While no link
- * is free, due transactions wait. Their latency counts from the scheduled time, which avoids coordinated omission.
+ * Load at a fixed rate, independent of how fast the network is. The rate rises at the start (see {@link SendSchedule}),
+ * and the nodes take turns. While no link is free, due transactions wait. Their latency counts from the scheduled time,
+ * which avoids coordinated omission.
  */
 final class OpenLoop implements LoadGenerator {
-    /** Time over which transactions are collected for one request. */
-    static final long BATCH_NANOS = 10_000_000;
 
     private final Timeline timeline;
     private final List<NodeLink> links;
-    private final Supplier<SignedTransaction> transactions;
     private final Recorder recorder;
     private final long rampUp;
     private final double perSecond;
@@ -32,16 +27,10 @@ final class OpenLoop implements LoadGenerator {
      *
      * @param rampUp time in nanoseconds until the rate is reached
      */
-    OpenLoop(
-            Timeline timeline,
-            List<NodeLink> links,
-            Supplier<SignedTransaction> transactions,
-            Recorder recorder,
-            long rampUp,
-            double perSecond) {
+    OpenLoop(Timeline timeline, List<NodeLink> links, Recorder recorder, long rampUp, double perSecond) {
+
         this.timeline = timeline;
         this.links = List.copyOf(links);
-        this.transactions = transactions;
         this.recorder = recorder;
         this.rampUp = rampUp;
         this.perSecond = perSecond;
@@ -58,7 +47,7 @@ final class OpenLoop implements LoadGenerator {
     public void stop() {
         if (!stopped) {
             long now = timeline.nanos();
-            sendDue(now); // these wait only for their batch
+            sendDue(now); // these wait only for the timer
             stopped = true;
             unsent = sendSchedule.dueBy(now) - sent;
         }
@@ -78,7 +67,7 @@ final class OpenLoop implements LoadGenerator {
             return; // the next link that becomes free calls flush again
         }
         timerSet = true;
-        timeline.at(Math.max(sendSchedule.intended(sent), now + BATCH_NANOS), () -> {
+        timeline.at(sendSchedule.intended(sent), () -> {
             timerSet = false;
             flush();
         });
@@ -93,8 +82,7 @@ final class OpenLoop implements LoadGenerator {
                 return false;
             }
             nextLink = (linkIndex + 1) % links.size();
-            NodeLink nodeLink = links.get(linkIndex);
-            send(nodeLink, (int) Math.min(due - sent, nodeLink.batchLimit()));
+            send(links.get(linkIndex));
         }
         return true;
     }
@@ -109,16 +97,11 @@ final class OpenLoop implements LoadGenerator {
         return -1;
     }
 
-    private void send(NodeLink nodeLink, int count) {
-        long first = sent;
-        sent += count;
-        List<SignedTransaction> batch = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            batch.add(transactions.get());
-        }
-        recorder.sent(count);
-        nodeLink.send(batch, (index, transactionOutcome) -> {
-            recorder.ended(sendSchedule.intended(first + index), timeline.nanos(), transactionOutcome);
+    private void send(NodeLink nodeLink) {
+        long intended = sendSchedule.intended(sent++);
+        recorder.sent(1);
+        nodeLink.send(transactionOutcome -> {
+            recorder.ended(intended, timeline.nanos(), transactionOutcome);
             flush();
         });
     }

@@ -1,5 +1,6 @@
 package io.quorate.cli.bench;
 
+import io.quorate.protocol.types.Transaction;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Supplier;
@@ -8,14 +9,14 @@ import java.util.function.Supplier;
  * A queue of transactions signed in advance on a separate thread. Taking a transaction never waits for that thread: if
  * the queue is empty, the caller signs one itself. Thread-safe.
  */
-final class PresignedTransactions implements Supplier<SignedTransaction>, AutoCloseable {
+final class PresignedTransactions implements Supplier<Transaction>, AutoCloseable {
     private static final long REFILL_MILLIS = 10;
 
-    private final Supplier<SignedTransaction> source;
-    private final BlockingQueue<SignedTransaction> ready;
+    private final Supplier<Transaction> source;
+    private final BlockingQueue<Transaction> ready;
     private final Thread signer;
 
-    private PresignedTransactions(Supplier<SignedTransaction> source, int capacity) {
+    private PresignedTransactions(Supplier<Transaction> source, int capacity) {
         this.source = source;
         this.ready = new ArrayBlockingQueue<>(capacity);
         this.signer = new Thread(this::fill, "bench-signer");
@@ -23,7 +24,7 @@ final class PresignedTransactions implements Supplier<SignedTransaction>, AutoCl
     }
 
     /** Fills the queue, then starts the thread that keeps it full. */
-    static PresignedTransactions start(Supplier<SignedTransaction> source, int capacity) {
+    static PresignedTransactions start(Supplier<Transaction> source, int capacity) {
         PresignedTransactions queue = new PresignedTransactions(source, capacity);
         for (int i = 0; i < capacity; i++) {
             queue.ready.add(source.get());
@@ -47,8 +48,8 @@ final class PresignedTransactions implements Supplier<SignedTransaction>, AutoCl
     }
 
     @Override
-    public SignedTransaction get() {
-        SignedTransaction next = ready.poll();
+    public Transaction get() {
+        Transaction next = ready.poll();
         return next == null ? source.get() : next;
     }
 

@@ -1,80 +1,90 @@
 package io.quorate.cli.bench;
 
-import io.quorate.cli.bench.HttpPool.Reply;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcConnection;
+import io.quorate.client.RpcErrorException;
+import io.quorate.client.Submission;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * Sends transactions over HTTP: one request submits a batch with {@code tx.submit} and waits for finality. The node
- * answers when the whole batch has ended, so a transaction that was refused at once is reported only then.
+ * Sends transactions with the Java client, which fails over to the other nodes. Each pending transaction has a thread and a
+ * client of its own, because calls block, and one client keeps only a few connections open.
  */
 final class RpcLink implements NodeLink {
-    /** A node's default limit of calls in one batch. */
-    static final int MAX_CALLS = 100;
-
-    /** Slightly less than a node's default limit for a request body, one megabyte. */
-    private static final int MAX_BODY_CHARACTERS = 900_000;
-
-    private static final int CALL_CHARACTERS = 160;
-
     /** Additional time for the response, beyond the node's own wait for finality. */
     private static final Duration GRACE = Duration.ofSeconds(3);
 
-    private final HttpPool httpPool;
+    private final Timeline timeline;
+    private final Executor callers;
+    private final Supplier<Transaction> transactions;
     private final Duration timeout;
-    private final int batchLimit;
+
+    /** The client that was used last comes first, so that no more connections are opened than the load needs. */
+    private final Deque<QuorateClient> idle = new ArrayDeque<>();
 
     /**
      * Creates a link. Sends nothing yet.
      *
+     * @param nodes in the order in which they are tried
+     * @param maxPending maximum number of transactions that wait for their outcome
      * @param timeout maximum time for a transaction to become final
-     * @param transactionBytes size of the largest transaction
      */
-    RpcLink(HttpPool httpPool, Duration timeout, int transactionBytes) {
-        this.httpPool = httpPool;
+    RpcLink(
+            Timeline timeline,
+            Executor callers,
+            Supplier<Transaction> transactions,
+            List<RpcConnection.Node> nodes,
+            int maxPending,
+            Duration timeout) {
+        this.timeline = timeline;
+        this.callers = callers;
+        this.transactions = transactions;
         this.timeout = timeout;
-        this.batchLimit =
-                Math.max(1, Math.min(MAX_CALLS, MAX_BODY_CHARACTERS / (2 * transactionBytes + CALL_CHARACTERS)));
-    }
-
-    @Override
-    public int batchLimit() {
-        return batchLimit;
+        while (idle.size() < maxPending) {
+            idle.push(new QuorateClient(new RpcConnection(nodes, GRACE)));
+        }
     }
 
     @Override
     public boolean free() {
-        return httpPool.free();
+        return !idle.isEmpty();
     }
 
     @Override
-    public void send(List<SignedTransaction> batch, OutcomeListener listener) {
-        Calls calls = new Calls(characters(batch));
-        batch.forEach(signedTransaction -> calls.submit(signedTransaction, timeout.toMillis()));
-        httpPool.post(calls.body(), timeout.plus(GRACE).toNanos(), reply -> {
-            List<TransactionOutcome> outcomes = outcomes(reply, batch.size());
-            for (int index = 0; index < outcomes.size(); index++) {
-                listener.ended(index, outcomes.get(index));
+    public void send(Consumer<TransactionOutcome> ended) {
+        QuorateClient client = idle.pop();
+        callers.execute(() -> {
+            try {
+                TransactionOutcome outcome = submit(client);
+                timeline.at(timeline.nanos(), () -> {
+                    idle.push(client);
+                    ended.accept(outcome);
+                });
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt(); // the run has ended, and has counted the transaction as pending
             }
         });
     }
 
-    private static List<TransactionOutcome> outcomes(Reply reply, int calls) {
-        return reply instanceof Reply.Body body
-                ? BatchAnswers.read(body.bytes(), calls).stream()
-                        .map(BatchAnswers::outcome)
-                        .toList()
-                : Collections.nCopies(calls, lost(reply));
-    }
-
-    private static TransactionOutcome lost(Reply reply) {
-        return new TransactionOutcome.Failed(reply instanceof Reply.Lost lost ? lost.kind() : FailureKinds.MALFORMED);
-    }
-
-    private static int characters(List<SignedTransaction> batch) {
-        return batch.stream()
-                .mapToInt(signedTransaction -> signedTransaction.transaction().length() + 2 * CALL_CHARACTERS)
-                .sum();
+    private TransactionOutcome submit(QuorateClient client) throws InterruptedException {
+        try {
+            Submission submission = client.submit(transactions.get(), timeout);
+            return submission instanceof Submission.Final done && done.result() instanceof TransactionResult.Ok
+                    ? new TransactionOutcome.Final()
+                    : new TransactionOutcome.Failed(FailureKinds.of(submission));
+        } catch (RpcErrorException e) {
+            return new TransactionOutcome.Failed(FailureKinds.of(e));
+        } catch (IOException e) {
+            return new TransactionOutcome.Failed(FailureKinds.of(e));
+        }
     }
 }

@@ -5,6 +5,9 @@ interface Timeline {
     /** Nanoseconds since a fixed moment. Monotonic. */
     long nanos();
 
-    /** Runs a task on this thread at that time. A task whose time has passed runs after the current task. */
+    /**
+     * Runs a task on the timeline's thread at that time. A task whose time has passed runs after the current task. Any thread
+     * may call this.
+     */
     void at(long nanos, Runnable task);
 }

@@ -79,14 +79,13 @@ class BenchCommandTest {
     }
 
     @Test
-    void anOpenLoopSendsBatches() throws IOException, InterruptedException {
+    void anOpenLoopCountsEveryTransaction() throws IOException, InterruptedException {
         try (FakeRpcServer node = new FakeRpcServer()) {
             assertThat(run("--rpc", node.url(), "--rate", "3000", "--json")).isZero();
 
             JsonNode counts = json().path("transactions");
             assertThat(counts.path("final").asInt()).isEqualTo(node.submitted());
             assertThat(counts.path("sent").asInt()).isPositive().isGreaterThanOrEqualTo(node.submitted());
-            assertThat(node.bodies()).isLessThan(node.submitted());
             assertThat(json().path("load").path("senders").asInt()).isEqualTo(16);
         }
     }
@@ -142,7 +141,7 @@ class BenchCommandTest {
             free = socket.getLocalPort();
         }
         assertFails(1, "--rpc", "http://127.0.0.1:" + free)
-                .contains("cannot connect to http://127.0.0.1:" + free + " (CONNECTION_REFUSED)")
+                .contains("cannot connect to http://127.0.0.1:" + free)
                 .contains("--rpc");
     }
 

@@ -29,7 +29,7 @@ class BenchOverRpcTest {
     }
 
     @Test
-    void transactionsSentInBatchesBecomeFinal() throws Exception {
+    void transactionsSentAtAFixedRateBecomeFinal() throws Exception {
         assertAllFinal("--rate", "500", "--operations", "3");
     }
 

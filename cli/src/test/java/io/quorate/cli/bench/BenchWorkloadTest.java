@@ -15,7 +15,6 @@ import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,8 +43,7 @@ class BenchWorkloadTest {
         Set<Object> senders = new HashSet<>();
         Set<String> ids = new HashSet<>();
         for (int i = 0; i < 30; i++) {
-            SignedTransaction signedTransaction = benchWorkload.get();
-            Transaction transaction = Transaction.fromBytes(HexFormat.of().parseHex(signedTransaction.transaction()));
+            Transaction transaction = benchWorkload.get();
             assertThat(transaction.chain()).isEqualTo(CHAIN);
             assertThat(transaction.expiry()).isEqualTo(new BlockTime(1_234));
             assertThat(SignatureSchemes.ed25519()
@@ -63,7 +61,7 @@ class BenchWorkloadTest {
         BenchWorkload benchWorkload = workload(8, 10, 2);
         Set<String> keys = new HashSet<>();
         for (int i = 0; i < 1_000; i++) {
-            Transaction transaction = benchWorkload.transaction();
+            Transaction transaction = benchWorkload.get();
             String own = "acme/" + transaction.sender().toHex() + "/";
             assertThat(transaction.operations()).hasSize(10);
             for (byte[] bytes : transaction.operations()) {
@@ -88,7 +86,7 @@ class BenchWorkloadTest {
         Set<String> ids = new HashSet<>();
         try (PresignedTransactions queue = PresignedTransactions.start(benchWorkload, 8)) {
             for (int i = 0; i < 500; i++) {
-                ids.add(queue.get().transaction());
+                ids.add(queue.get().id().toString());
             }
         }
         assertThat(ids).hasSize(500);

@@ -13,7 +13,7 @@ class ClosedLoopTest {
     private final Recorder recorder = new Recorder(timeline.nanos());
 
     private ClosedLoop load(int clients, NodeLink... links) {
-        return new ClosedLoop(timeline, List.of(links), () -> new SignedTransaction("tx"), recorder, clients);
+        return new ClosedLoop(timeline, List.of(links), recorder, clients);
     }
 
     private VirtualLink link(long delay) {

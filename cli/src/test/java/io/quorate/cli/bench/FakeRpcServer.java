@@ -2,7 +2,6 @@ package io.quorate.cli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -22,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** An HTTP server that imitates a node. By default every submitted transaction is final at once. */
 final class FakeRpcServer implements AutoCloseable {
@@ -33,7 +31,7 @@ final class FakeRpcServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<String> submitted = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger bodies = new AtomicInteger();
+
     private final String chain;
 
     private volatile Answering answering = new Answering.Proper();
@@ -54,7 +52,8 @@ final class FakeRpcServer implements AutoCloseable {
 
     FakeRpcServer(String chain) throws IOException {
         this.chain = chain;
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
+        server = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BenchCommand.MAX_CLIENTS_PER_NODE);
         server.createContext("/", this::serve);
         server.setExecutor(threads);
         server.start();
@@ -76,15 +75,11 @@ final class FakeRpcServer implements AutoCloseable {
         return submitted.size();
     }
 
-    int bodies() {
-        return bodies.get();
-    }
-
     private void serve(HttpExchange exchange) throws IOException {
         byte[] request = exchange.getRequestBody().readAllBytes();
-        JsonNode calls = MAPPER.readTree(request);
+        JsonNode call = MAPPER.readTree(request);
         Answering how = answering;
-        boolean load = calls.get(0).path("method").asText().startsWith("tx.");
+        boolean load = call.path("method").asText().startsWith("tx.");
         int status = 200;
         byte[] body;
         if (load && how instanceof Answering.Text text) {
@@ -94,12 +89,11 @@ final class FakeRpcServer implements AutoCloseable {
             exchange.close();
             return;
         } else {
-            ArrayNode answers = MAPPER.createArrayNode();
-            calls.forEach(call -> answers.add(answer(call, how)));
-            body = MAPPER.writeValueAsBytes(answers);
+            body = MAPPER.writeValueAsBytes(answer(call, how));
         }
-        bodies.incrementAndGet();
         exchange.getResponseHeaders().set("Content-Type", "application/json");
+        // This server closes idle connections without notice when it has more than 200.
+        exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(status, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
@@ -137,18 +131,13 @@ final class FakeRpcServer implements AutoCloseable {
                             .put("code", refusing.code());
                 } else {
                     submitted.add(transaction.id().toString());
-                    ObjectNode result = answer.putObject("result")
-                            .put("id", transaction.id().toString());
-                    if (params.path("waitMillis").asLong() > 0) {
-                        result.putObject("receipt").put("ok", true);
-                    }
-                }
-            }
-            case "tx.wait" -> {
-                if (submitted.contains(params.path("id").asText())) {
-                    answer.putObject("result").putObject("receipt").put("ok", true);
-                } else {
-                    answer.putObject("error").put("code", -32002).put("message", "late");
+                    answer.putObject("result")
+                            .put("id", transaction.id().toString())
+                            .put("status", "EXECUTED")
+                            .put("height", 7)
+                            .putObject("receipt")
+                            .put("ok", true)
+                            .putArray("results");
                 }
             }
             default -> answer.putObject("error").put("code", -32601).put("message", "no such method");

@@ -12,14 +12,9 @@ class OpenLoopTest {
     private final VirtualTimeline timeline = new VirtualTimeline();
     private final long start = timeline.nanos();
     private final Recorder recorder = new Recorder(start);
-    private int made;
-
-    private SignedTransaction next() {
-        return new SignedTransaction("tx" + made++);
-    }
 
     private OpenLoop load(double rate, NodeLink... links) {
-        return new OpenLoop(timeline, List.of(links), this::next, recorder, 0, rate);
+        return new OpenLoop(timeline, List.of(links), recorder, 0, rate);
     }
 
     private VirtualLink link(int connections, long delay) {
@@ -51,7 +46,7 @@ class OpenLoopTest {
     }
 
     @Test
-    void transactionsDueDuringTheLastBatchAreNotCountedAsUnsent() {
+    void transactionsDueJustBeforeTheStopAreNotCountedAsUnsent() {
         Timeline running = new Timeline() {
             private long passed;
 
@@ -66,7 +61,7 @@ class OpenLoopTest {
                 timeline.at(nanos, task);
             }
         };
-        OpenLoop load = new OpenLoop(running, List.of(link(1_000, SECOND)), this::next, recorder, 0, 5_000);
+        OpenLoop load = new OpenLoop(running, List.of(link(1_000, SECOND)), recorder, 0, 5_000);
 
         load.start();
         load.stop();
@@ -75,7 +70,7 @@ class OpenLoopTest {
     }
 
     @Test
-    void transactionsAreBatchedAndTheNodesTakeTurns() {
+    void theNodesTakeTurns() {
         VirtualLink one = link(1_000, MILLI);
         VirtualLink other = link(1_000, MILLI);
         OpenLoop load = load(5_000, one, other);
@@ -84,10 +79,8 @@ class OpenLoopTest {
         timeline.pass(SECOND);
         stop(load);
 
-        assertThat(one.batches().size()).isCloseTo(50, within(1));
-        assertThat(other.batches().size()).isCloseTo(50, within(1));
-        assertThat(one.batches().subList(1, 48))
-                .allSatisfy(batch -> assertThat(batch).hasSize(50));
+        assertThat(one.transactions()).isCloseTo(2_500, within(1));
+        assertThat(other.transactions()).isCloseTo(2_500, within(1));
     }
 
     @Test
@@ -106,22 +99,9 @@ class OpenLoopTest {
     }
 
     @Test
-    void aBatchDoesNotExceedTheLinksLimit() {
-        VirtualLink link = link(1_000, MILLI);
-        OpenLoop load = load(100_000, link);
-
-        load.start();
-        timeline.pass(SECOND);
-        stop(load);
-
-        assertThat(link.batches()).allSatisfy(batch -> assertThat(batch).hasSizeBetween(1, 50));
-        assertThat(link.transactions()).isGreaterThan(99_000);
-    }
-
-    @Test
     void aPauseCountsInTheLatencyOfAllTransactionsDueInIt() {
-        // One connection and no answer in the first second: 1,000 transactions are due, but only one batch is sent.
-        VirtualLink paused = new VirtualLink(timeline, 1, now -> Math.max(now + MILLI, start + SECOND));
+        // One connection and no answer in the first second: 1,000 transactions are due, but only one is sent.
+        VirtualLink paused = new VirtualLink(timeline, 1, now -> Math.max(now + MILLI / 50, start + SECOND));
         OpenLoop load = load(1_000, paused);
 
         load.start();
@@ -144,7 +124,7 @@ class OpenLoopTest {
         timeline.pass(SECOND - 1);
         Measurement measured = stop(load);
 
-        assertThat(silent.batches()).hasSize(2);
+        assertThat(silent.times()).hasSize(2);
         assertThat(measured.counts().pending()).isEqualTo(silent.transactions());
         assertThat(measured.counts().unsent()).isEqualTo(1_000 - silent.transactions());
         assertThat(measured.counts().finals()).isZero();

@@ -2,218 +2,125 @@ package io.quorate.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.bench.HttpPool.Reply;
-import java.nio.charset.StandardCharsets;
+import io.quorate.cli.bench.FakeRpcServer.Answering;
+import io.quorate.client.RpcConnection;
+import io.quorate.client.TransactionBuilder;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.modules.values.KvOperation;
+import io.quorate.node.config.Chains;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Transaction;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RpcLinkTest {
-    private static String result(int id, String json) {
-        return "{\"jsonrpc\":\"2.0\",\"result\":" + json + ",\"id\":" + id + "}";
+    private static final Transaction TRANSACTION = new TransactionBuilder(
+                    Chains.load("local").chain(), new BlockTime(1))
+            .add(new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()))
+            .sign(DevelopmentKeys.ALICE.operator().signer());
+
+    private final FakeRpcServer node = new FakeRpcServer();
+
+    RpcLinkTest() throws IOException {}
+
+    @AfterEach
+    void stop() {
+        node.close();
     }
 
-    private static String error(int id, String json) {
-        return "{\"jsonrpc\":\"2.0\",\"error\":" + json + ",\"id\":" + id + "}";
-    }
-
-    private static String accepted(int id) {
-        return result(id, "{\"id\":\"00\"}");
-    }
-
-    private static String done(int id) {
-        return result(id, "{\"height\":7,\"receipt\":{\"ok\":true,\"results\":[]}}");
-    }
-
-    private static String failed(int id) {
-        return result(id, "{\"receipt\":{\"ok\":false,\"code\":\"NOT_OWNER\"}}");
-    }
-
-    private static String full(int id) {
-        return error(id, "{\"code\":-32001,\"message\":\"\",\"data\":{\"code\":\"MEMPOOL_FULL\"}}");
-    }
-
-    private final FakePool pool = new FakePool();
-    private final RpcLink link = new RpcLink(pool, Duration.ofSeconds(5), 300);
-    private final List<String> ended = new ArrayList<>();
-
-    @Test
-    void aRequestGoesToTheNextNodeIfOneIsAwayAndFailsIfAllAre() {
-        FakePool second = new FakePool();
-        List<Reply> replies = new ArrayList<>();
-        Reply refused = new Reply.Lost(FailureKinds.CONNECTION_REFUSED);
-        new FailoverPool(List.of(pool, second), () -> 0).post(new byte[] {'x'}, 1, replies::add);
-
-        pool.waiting.remove(0).accept(new Reply.Lost(FailureKinds.http(503)));
-        assertThat(second.bodies).containsExactly("x");
-        assertThat(replies).isEmpty();
-
-        second.waiting.remove(0).accept(refused);
-        assertThat(replies).containsExactly(refused);
-    }
-
-    @Test
-    void aNodeThatWasAwayGetsTimeToCatchUp() {
-        FakePool second = new FakePool();
-        long[] nanos = {0};
-        FailoverPool both = new FailoverPool(List.of(pool, second), () -> nanos[0]);
-        both.post(new byte[] {'a'}, 1, reply -> {});
-        pool.waiting.remove(0).accept(new Reply.Lost(FailureKinds.CONNECTION_REFUSED));
-
-        second.waiting.clear();
-        nanos[0] = 60_000_000_000L;
-        both.post(new byte[] {'b'}, 1, reply -> {});
-        both.post(new byte[] {'c'}, 1, reply -> {});
-
-        assertThat(second.bodies).containsExactly("a", "b");
-        assertThat(pool.bodies).containsExactly("a", "c");
-    }
-
-    /** Keeps the requests until the test answers them. */
-    private static final class FakePool implements HttpPool {
-        private final List<String> bodies = new ArrayList<>();
-        private final List<Consumer<Reply>> waiting = new ArrayList<>();
-
-        @Override
-        public boolean free() {
-            return waiting.isEmpty();
-        }
-
-        @Override
-        public void post(byte[] body, long limitNanos, Consumer<Reply> answer) {
-            assertThat(free()).isTrue();
-            bodies.add(new String(body, StandardCharsets.US_ASCII));
-            waiting.add(answer);
-        }
-
-        void answer(Reply reply) {
-            waiting.remove(0).accept(reply);
-        }
-
-        void answer(String body) {
-            answer(new Reply.Body(body.getBytes(StandardCharsets.UTF_8)));
-        }
-    }
-
-    private void send(int count) {
-        List<SignedTransaction> batch = IntStream.range(0, count)
-                .mapToObj(i -> new SignedTransaction("b" + i))
+    /** Sends one transaction, which must end exactly once, and returns the kind of its outcome. */
+    private static String send(FakeRpcServer... servers) {
+        VirtualTimeline timeline = new VirtualTimeline();
+        List<RpcConnection.Node> nodes = Stream.of(servers)
+                .map(server -> new RpcConnection.Node(server.url(), Optional.empty()))
                 .toList();
-        link.send(
-                batch,
-                (index, transactionOutcome) -> ended.add(index
-                        + (transactionOutcome instanceof TransactionOutcome.Failed failed
-                                ? " " + failed.kind()
-                                : " FINAL")));
+        RpcLink link = new RpcLink(timeline, Runnable::run, () -> TRANSACTION, nodes, 1, Duration.ofMinutes(1));
+        List<TransactionOutcome> ended = new ArrayList<>();
+
+        link.send(ended::add);
+        assertThat(link.free()).isFalse();
+        timeline.pass(1);
+
+        assertThat(link.free()).isTrue();
+        assertThat(ended).hasSize(1);
+        return ended.get(0) instanceof TransactionOutcome.Failed failed ? failed.kind() : "FINAL";
     }
 
-    private static String batch(String... answers) {
-        return "[" + String.join(",", answers) + "]";
+    private String outcomeOf(String answer) {
+        node.answer(new Answering.Text(200, answer.replace('\'', '"')));
+        return send(node);
+    }
+
+    private static String result(String members) {
+        return "{'result':{'id':'" + TRANSACTION.id() + "'," + members + "}}";
+    }
+
+    private static String failed(String code) {
+        return result(
+                "'status':'EXECUTED','height':7,'receipt':{'ok':false,'operation':0,'module':'kv','details':'','code':'"
+                        + code + "'}");
     }
 
     @Test
-    void aTransactionIsSubmittedAndWaitedForInOneCall() {
-        send(1);
+    void aTransactionGoesToTheNextNodeIfOneIsAwayAndFailsIfAllAre() throws IOException {
+        try (FakeRpcServer second = new FakeRpcServer()) {
+            node.answer(new Answering.Text(503, "stopping"));
+            assertThat(send(node, second)).isEqualTo("FINAL");
 
-        assertThat(pool.bodies)
-                .containsExactly(
-                        "[{\"jsonrpc\":\"2.0\",\"id\":0,\"method\":\"tx.submit\",\"params\":{\"transaction\":\"b0\",\"waitMillis\":5000}}]");
-
-        pool.answer(batch(done(0)));
-        assertThat(ended).containsExactly("0 FINAL");
+            second.answer(new Answering.Closing());
+            assertThat(send(node, second)).isEqualTo("CONNECTION_LOST");
+        }
     }
 
     @Test
     void refusedFailedAndLateTransactionsAreFailures() {
-        for (String answer : List.of(full(0), failed(0), accepted(0))) {
-            send(1);
-            pool.answer(batch(answer));
-        }
-        assertThat(ended).containsExactly("0 MEMPOOL_FULL", "0 NOT_OWNER", "0 NOT_FINAL_IN_TIME");
-    }
-
-    @Test
-    void aBatchIsSentInOneRequestAndEndsAsAWhole() {
-        send(4);
-        assertThat(pool.bodies).hasSize(1);
-        assertThat(ended).isEmpty();
-
-        pool.answer(batch(accepted(2), full(1), done(0), failed(3)));
-        assertThat(ended).containsExactly("0 FINAL", "1 MEMPOOL_FULL", "2 NOT_FINAL_IN_TIME", "3 NOT_OWNER");
-    }
-
-    @Test
-    void aRefusedBatchFailsAllItsTransactions() {
-        send(2);
-        pool.answer("{\"jsonrpc\":\"2.0\",\"error\":{\"code\":-32005,\"message\":\"busy\"},\"id\":null}");
-
-        assertThat(ended).containsExactly("0 OVERLOADED", "1 OVERLOADED");
-    }
-
-    @Test
-    void aLostConnectionFailsAllItsTransactions() {
-        send(2);
-        pool.answer(new Reply.Lost(FailureKinds.CONNECTION_LOST));
-
-        assertThat(ended).containsExactly("0 CONNECTION_LOST", "1 CONNECTION_LOST");
+        assertThat(outcomeOf("{'error':{'code':-32001,'data':{'code':'MEMPOOL_FULL'}}}"))
+                .isEqualTo("MEMPOOL_FULL");
+        assertThat(outcomeOf("{'error':{'code':-32005}}")).isEqualTo("OVERLOADED");
+        assertThat(outcomeOf(failed("NOT_OWNER"))).isEqualTo("NOT_OWNER");
+        assertThat(outcomeOf(result("'status':'PENDING'"))).isEqualTo("NOT_FINAL_IN_TIME");
+        assertThat(outcomeOf(result("'status':'EXECUTED'"))).isEqualTo("ALREADY_EXECUTED");
+        assertThat(outcomeOf(result("'status':'EXPIRED'"))).isEqualTo("EXPIRED");
     }
 
     @Test
     void malformedAnswersAreCountedAsErrors() {
-        List<String> answers = List.of(
+        for (String answer : List.of(
                 "",
                 "null",
                 "5",
                 "[",
                 "{}",
                 "[]",
-                "[null,5,[],\"x\"]",
-                "[{\"id\":0},{\"id\":1}]",
-                "[{\"id\":0,\"result\":5},{\"id\":1,\"result\":{}}]",
-                "[{\"id\":\"0\",\"result\":{}},{\"id\":99999999999,\"result\":{}}]",
-                "[{\"id\":-1,\"result\":{}},{\"id\":2,\"result\":{}}]",
-                "[{\"id\":0,\"error\":{\"code\":\"x\",\"data\":5}},{\"id\":1,\"error\":[]}]",
-                "[{\"id\":0,\"result\":{\"id\":7}}]",
-                "[{\"id\":0,\"result\":{\"id\":\"00\",\"receipt\":{\"ok\":\"yes\"}}}]",
-                "[{\"id\":0,\"result\":{\"id\":\"00\",\"receipt\":{\"ok\":false,\"code\":\"<b>\"}}}]",
-                "[".repeat(5_000));
-        for (String answer : answers) {
-            ended.clear();
-            send(1);
-            pool.answer(answer);
-            assertThat(ended).as(answer).containsExactly("0 MALFORMED_ANSWER");
+                "{'result':5}",
+                "{'result':{}}",
+                "{'result':{'id':7}}",
+                "{'error':{'code':'x','data':5}}",
+                "{'error':[]}",
+                result("'status':'EXECUTED','height':7,'receipt':{'ok':'yes'}"),
+                failed("<b>"),
+                "[".repeat(5_000))) {
+            assertThat(outcomeOf(answer)).as(answer).isEqualTo("MALFORMED_ANSWER");
         }
     }
 
     @Test
     void withRandomAnswersEveryTransactionEndsOnce() {
-        long seed = 77;
-        Random random = new Random(seed);
-        String sample = batch(accepted(0), done(1), full(2));
-        for (int i = 0; i < 2_000; i++) {
-            ended.clear();
-            int count = 1 + random.nextInt(4);
-            send(count);
-            while (!pool.free()) {
-                byte[] bytes = sample.getBytes(StandardCharsets.UTF_8);
-                for (int flips = random.nextInt(6); flips > 0; flips--) {
-                    bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
-                }
-                pool.answer(new Reply.Body(bytes));
+        Random random = new Random(77);
+        for (int i = 0; i < 200; i++) {
+            char[] answer = failed("NOT_OWNER").toCharArray();
+            for (int flips = random.nextInt(6); flips > 0; flips--) {
+                answer[random.nextInt(answer.length)] = (char) random.nextInt(256);
             }
-            assertThat(ended).as("seed %d, run %d", seed, i).hasSize(count);
-            assertThat(ended.stream().map(each -> each.charAt(0)).distinct()).hasSize(count);
+            assertThat(outcomeOf(new String(answer))).isNotEqualTo("FINAL");
         }
-    }
-
-    @Test
-    void aBatchFitsTheRequestLimit() {
-        assertThat(new RpcLink(pool, Duration.ofSeconds(5), 300).batchLimit()).isEqualTo(RpcLink.MAX_CALLS);
-        assertThat(new RpcLink(pool, Duration.ofSeconds(5), 64 * 1024).batchLimit() * 128 * 1024)
-                .isBetween(1, 1 << 20);
     }
 }

@@ -2,14 +2,15 @@ package io.quorate.cli.bench;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 
-/** A simulated node that ends every batch after a virtual time. */
+/** A simulated node that ends every transaction after a virtual time. */
 final class VirtualLink implements NodeLink {
     private final Timeline timeline;
     private final int connections;
     private final LongUnaryOperator finalAt;
-    private final List<List<SignedTransaction>> batches = new ArrayList<>();
+
     private final List<Long> times = new ArrayList<>();
     private TransactionOutcome transactionOutcome = new TransactionOutcome.Final();
     private int busy;
@@ -17,7 +18,7 @@ final class VirtualLink implements NodeLink {
     /**
      * Creates a link.
      *
-     * @param finalAt maps the time of sending to the time at which the batch ends
+     * @param finalAt maps the time of sending to the time at which the transaction ends
      */
     VirtualLink(Timeline timeline, int connections, LongUnaryOperator finalAt) {
         this.timeline = timeline;
@@ -31,30 +32,18 @@ final class VirtualLink implements NodeLink {
     }
 
     @Override
-    public int batchLimit() {
-        return 50;
-    }
-
-    @Override
     public boolean free() {
         return busy < connections;
     }
 
     @Override
-    public void send(List<SignedTransaction> batch, OutcomeListener listener) {
+    public void send(Consumer<TransactionOutcome> ended) {
         busy++;
-        batches.add(batch);
         times.add(timeline.nanos());
         timeline.at(finalAt.applyAsLong(timeline.nanos()), () -> {
             busy--;
-            for (int i = 0; i < batch.size(); i++) {
-                listener.ended(i, transactionOutcome);
-            }
+            ended.accept(transactionOutcome);
         });
-    }
-
-    List<List<SignedTransaction>> batches() {
-        return batches;
     }
 
     List<Long> times() {
@@ -62,6 +51,6 @@ final class VirtualLink implements NodeLink {
     }
 
     int transactions() {
-        return batches.stream().mapToInt(List::size).sum();
+        return times.size();
     }
 }

@@ -10,13 +10,10 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
-/** Measures how long one client of an {@link InProcessNetwork} waits, and what a block costs a validator. */
+/** Measures how long one client waits, and what a block costs a validator that runs in this process. */
 final class BlockCost {
     static final String LATENCY = "one client: p50, ms";
     static final String CPU = "CPU a block and validator, ms";
@@ -36,7 +33,7 @@ final class BlockCost {
      * @param sent bytes by kind of message, without the overhead of TLS and TCP
      */
     private record Totals(long height, ThreadTimes cpu, double checks, double nullified, Map<String, Long> sent) {
-        static Totals of(InProcessNetwork network) throws IOException, InterruptedException {
+        static Totals of(MeasuredCluster network) throws IOException, InterruptedException {
             long height = network.awaitCaughtUp();
             double checks = 0;
             double nullified = 0;
@@ -62,23 +59,21 @@ final class BlockCost {
         }
     }
 
-    /** Writes one transaction after another, at least one and for at least this long. Returns their sorted latencies in ms. */
-    static List<Double> load(InProcessNetwork network, Duration duration) throws IOException, InterruptedException {
-        List<Double> latencies = new ArrayList<>();
-        long end = System.nanoTime() + duration.toNanos();
-        do {
-            latencies.add(network.write().toNanos() / 1e6);
-        } while (System.nanoTime() - end < 0);
-        Collections.sort(latencies);
-        return latencies;
+    /** Runs one client. Among a hundred validators on few cores, a block may take longer than the usual timeout. */
+    static Load load(MeasuredCluster network, Duration duration) throws IOException, InterruptedException {
+        Load load = network.load(Duration.ZERO, duration, "--timeout", "60s");
+        if (load.lost() > 0) {
+            throw new IOException(load.lost() + " transactions failed");
+        }
+        return load;
     }
 
     /** Measures one run. */
-    static void measure(InProcessNetwork network, Duration duration, Row.Sink sink)
+    static void measure(MeasuredCluster network, Duration duration, Row.Sink sink)
             throws IOException, InterruptedException {
         Totals before = Totals.of(network);
         long start = System.nanoTime();
-        List<Double> latencies = load(network, duration);
+        Load load = load(network, duration);
         Totals after = Totals.of(network);
         long elapsed = System.nanoTime() - start;
 
@@ -90,8 +85,8 @@ final class BlockCost {
         double checkNanos = checkNanos();
         sink.add("blocks in a run", blocks);
         sink.add("nullified views in a run", (after.nullified() - before.nullified()) / size);
-        sink.add(LATENCY, Figures.median(latencies));
-        sink.add("one client: p99, ms", latencies.get(latencies.size() * 99 / 100));
+        sink.add(LATENCY, load.p50());
+        sink.add("one client: p99, ms", load.p99());
         sink.add(CPU, cpu.nodes() / 1e6 / shares);
         sink.add(CHECKS, checks / shares);
         sink.add("one signature check, us", checkNanos / 1e3);

@@ -10,11 +10,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -107,7 +102,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
         if (keys > 0) {
             String prefix = "large state: ";
             // One network alone leaves the processors idle while it waits for its disk or its next load.
-            inParallel(index -> {
+            Parallel.run(clusters.size(), index -> {
                 fill(clusters.get(index));
                 sink(index, prefix, figures)
                         .add("keys", (double) clusters.get(index).keys());
@@ -147,7 +142,8 @@ public final class ClusterBenchmark implements Callable<Integer> {
                 : new Row.Effort(Duration.ofSeconds(10), 7, Duration.ofHours(1));
         if (row == Row.HOUR) {
             // In turns, each chain would take an hour, and would share the machine with different work.
-            inParallel(index -> row.measure(clusters.get(index), effort, sink(index, prefix, figures)));
+            Parallel.run(
+                    clusters.size(), index -> row.measure(clusters.get(index), effort, sink(index, prefix, figures)));
             return;
         }
         int times = row == Row.MEMORY ? 1 : runs.orElse(brief ? 1 : 5);
@@ -160,29 +156,5 @@ public final class ClusterBenchmark implements Callable<Integer> {
 
     private static Row.Sink sink(int index, String prefix, Figures figures) {
         return (figure, value) -> figures.sink(index).add(prefix + figure, value);
-    }
-
-    private interface Measurement {
-        void run(int cluster) throws IOException, InterruptedException;
-    }
-
-    /** Measures all clusters at the same time. If one fails, the others still finish. */
-    private void inParallel(Measurement measurement) throws IOException, InterruptedException {
-        List<Callable<Integer>> tasks = IntStream.range(0, clusters.size())
-                .<Callable<Integer>>mapToObj(index -> () -> {
-                    measurement.run(index);
-                    return index;
-                })
-                .toList();
-        ExecutorService threads = Executors.newCachedThreadPool();
-        try {
-            for (Future<Integer> ended : threads.invokeAll(tasks)) {
-                ended.get();
-            }
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause());
-        } finally {
-            threads.shutdown();
-        }
     }
 }

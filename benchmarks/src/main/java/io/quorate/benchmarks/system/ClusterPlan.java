@@ -4,27 +4,60 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * What a {@link MeasuredCluster} consists of.
  *
- * @param generator the source tree whose {@code quorate bench} makes the load
- * @param builds the source tree of each validator
- * @param chain the name or the genesis file of a chain whose validators are alice, bob, charlie and dave; or {@link
- *     MeasuredCluster#TESTNET}
+ * @param quorate the command that runs {@code quorate} for the load, and for everything else except the validators
+ * @param hosts where each validator runs
  * @param linkDelay one-way delay between validators; zero for direct connections, as a testnet always has
  */
-record ClusterPlan(Path generator, List<Path> builds, String chain, Duration linkDelay) {
-    /** Four validators of one build. */
-    static ClusterPlan of(Path build, String chain) {
-        return new ClusterPlan(build, Collections.nCopies(MeasuredCluster.SIZE, build), chain, Duration.ZERO);
+record ClusterPlan(List<String> quorate, ClusterChain chain, List<Host> hosts, Duration linkDelay) {
+    /** Where a validator runs. */
+    sealed interface Host {
+        /** In a process of its own, which the launcher of this source tree starts. */
+        record Build(Path tree) implements Host {}
+
+        /** In the benchmark's process, where a hundred validators fit on one machine. */
+        record ThisProcess(boolean servesRpc) implements Host {}
     }
 
-    ClusterPlan withBuilds(List<Path> others) {
-        return new ClusterPlan(generator, others, chain, linkDelay);
+    /**
+     * Four processes of one build.
+     *
+     * @param chain the name or the genesis file of a chain whose validators are alice, bob, charlie and dave; or {@link
+     *     MeasuredCluster#TESTNET}
+     */
+    static ClusterPlan of(Path build, String chain) {
+        return new ClusterPlan(
+                launcher(build),
+                chain.equals(MeasuredCluster.TESTNET)
+                        ? new ClusterChain.Testnet()
+                        : new ClusterChain.Development(chain),
+                Collections.nCopies(MeasuredCluster.SIZE, new Host.Build(build)),
+                Duration.ZERO);
+    }
+
+    /** Any number of validators in this process. Only the first serves RPC. */
+    static ClusterPlan inThisProcess(List<String> quorate, int size, Duration delta) {
+        List<Host> hosts = IntStream.range(0, size)
+                .<Host>mapToObj(index -> new Host.ThisProcess(index == 0))
+                .toList();
+        return new ClusterPlan(quorate, new GeneratedChain(delta), hosts, Duration.ZERO);
+    }
+
+    /** The command that runs a source tree, and builds it if need be. */
+    static List<String> launcher(Path build) {
+        return List.of(build.resolve("scripts/quorate").toString());
+    }
+
+    ClusterPlan withBuilds(List<Path> builds) {
+        return new ClusterPlan(
+                quorate, chain, builds.stream().<Host>map(Host.Build::new).toList(), linkDelay);
     }
 
     ClusterPlan withLinkDelay(Duration delay) {
-        return new ClusterPlan(generator, builds, chain, delay);
+        return new ClusterPlan(quorate, chain, hosts, delay);
     }
 }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Writes a chain like {@code local4} with any number of validators. Their keys have no passphrase, which would take seconds each. */
-final class GeneratedChain {
+record GeneratedChain(Duration delta) implements ClusterChain {
     /**
      * Every block then holds a transaction. And a node does not take the wait for the first block as a sign that it was left
      * behind, upon which it would ask all peers for snapshots.
@@ -31,14 +31,28 @@ final class GeneratedChain {
     /** Longer than a benchmark, so that no run includes the change of an epoch. */
     private static final Duration EPOCH = Duration.ofDays(1);
 
-    private GeneratedChain() {}
+    /** A hundred validators need about 70 s on two cores to start and to connect. */
+    private static final long MILLIS_PER_PAIR = 7;
 
-    /** Generates keys in each base path, and writes the genesis file. Each member is named after its base path. */
-    static void write(Path file, List<Path> basePaths, BlockTime time, Duration delta) throws IOException {
+    /** The first validator is the only bootnode, so the others find each other by peer exchange. */
+    @Override
+    public void write(Path root, List<ValidatorHome> homes, Quorate quorate) throws IOException {
+        // Nodes whose genesis block is old would ask all peers for snapshots, so it is dated after the handshakes.
+        BlockTime time = new BlockTime(System.currentTimeMillis() + MILLIS_PER_PAIR * homes.size() * homes.size());
+        Path file = root.resolve("genesis.json");
+        ValidatorHome first = homes.get(0);
+        String bootnode =
+                first.asBootnode(key(first.basePath(), KeyPurpose.NODE).publicKey());
+        for (ValidatorHome home : homes) {
+            home.writeSettings(
+                    home.equals(first) ? List.of() : List.of(bootnode),
+                    Map.of("chain", file.toString(), "memory", "512MB"));
+        }
         Genesis template = Chains.load(MeasuredCluster.CHAIN);
-        List<Genesis.Member> members = basePaths.stream()
-                .map(base -> MemberFiles.founder(
-                        memberFile(base), template.members().get(0).stake()))
+        List<Genesis.Member> members = homes.stream()
+                .map(home -> MemberFiles.founder(
+                        memberFile(home.name(), home.basePath()),
+                        template.members().get(0).stake()))
                 .toList();
         Genesis genesis = new Genesis(
                 template.chain(),
@@ -54,9 +68,9 @@ final class GeneratedChain {
         Files.write(file, GenesisFile.write(genesis.withModules(template.modules())));
     }
 
-    private static MemberFile memberFile(Path base) {
+    private static MemberFile memberFile(String name, Path base) {
         return MemberFiles.create(
-                String.valueOf(base.getFileName()),
+                name,
                 List.of(
                         Map.entry(Role.OWNER, key(base, KeyPurpose.OWNER)),
                         Map.entry(Role.OPERATOR, key(base, KeyPurpose.OPERATOR)),

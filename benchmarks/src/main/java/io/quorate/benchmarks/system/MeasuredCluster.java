@@ -1,51 +1,44 @@
 package io.quorate.benchmarks.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import io.quorate.client.RpcConnection;
-import io.quorate.client.RpcErrorException;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.benchmarks.system.ClusterPlan.Host;
+import io.quorate.benchmarks.system.RunningValidator.Progress;
+import io.quorate.node.runtime.Node;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.BindException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * The validators of a {@link ClusterPlan}, each a process that its build's launcher starts, on free loopback ports and with a
- * temporary base path.
+ * Runs the validators of a {@link ClusterPlan} on free loopback ports and in a temporary directory, and loads them with {@code
+ * quorate bench}.
  */
 final class MeasuredCluster implements AutoCloseable {
-    private static final List<DevelopmentKeys> KEYS =
-            List.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE, DevelopmentKeys.DAVE);
-    static final int SIZE = KEYS.size();
+
+    /** The number of validators in a cluster of processes. */
+    static final int SIZE = 4;
 
     /** Below those that the system gives to clients: a validator must find its port free when it starts again. */
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(20_000);
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-    private static final int LOG_LINES = 30;
 
     /** The chain, unless another one is chosen. */
     static final String CHAIN = "local4";
@@ -59,17 +52,16 @@ final class MeasuredCluster implements AutoCloseable {
     private final ClusterPlan plan;
     private final int size;
     private final TemporaryDirectory directory;
-    private final List<Integer> ports = new ArrayList<>();
-    private final Process[] validators;
+    private final List<ValidatorHome> homes = new ArrayList<>();
+    private final Map<Integer, RunningValidator> validators = new ConcurrentSkipListMap<>();
+    private final ChildProcesses children = new ChildProcesses();
     private final List<DelayProxy> proxies = new CopyOnWriteArrayList<>();
-    private final List<Process> started = new ArrayList<>();
+
     private long keys;
-    private boolean closed;
 
     private MeasuredCluster(ClusterPlan plan) throws IOException {
         this.plan = plan;
-        this.size = plan.builds().size();
-        this.validators = new Process[size];
+        this.size = plan.hosts().size();
         this.directory = TemporaryDirectory.create();
     }
 
@@ -77,14 +69,28 @@ final class MeasuredCluster implements AutoCloseable {
     static MeasuredCluster of(ClusterPlan plan) throws IOException, InterruptedException {
         MeasuredCluster cluster = new MeasuredCluster(plan);
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "benchmark-stop"));
-        for (Path build : Set.copyOf(plan.builds())) {
-            if (cluster.run(build, List.of("--version"), ProcessBuilder.Redirect.DISCARD)
+        Set<List<String>> launchers = new LinkedHashSet<>(List.of(plan.quorate()));
+        cluster.builds().forEach(build -> launchers.add(ClusterPlan.launcher(build)));
+        for (List<String> launcher : launchers) {
+            if (cluster.children
+                            .start(launcher, List.of("--version"), ProcessBuilder.Redirect.DISCARD)
                             .waitFor()
                     != 0) {
-                throw new IOException(build + " is not a source tree that can be built");
+                throw new IOException(launcher.get(0) + " is not in a source tree that can be built");
             }
         }
         return cluster;
+    }
+
+    private List<Path> builds() {
+        return only(Host.Build.class, plan.hosts()).stream()
+                .map(Host.Build::tree)
+                .distinct()
+                .toList();
+    }
+
+    private static <T> List<T> only(Class<T> type, Collection<?> all) {
+        return all.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /** A new cluster of the same build and chain. */
@@ -92,44 +98,41 @@ final class MeasuredCluster implements AutoCloseable {
         return of(plan);
     }
 
-    /** Starts all validators, and returns when each is connected to all others. */
+    /** Starts all validators, and returns when each is connected to all others and signs. */
     void start() throws IOException, InterruptedException {
-        while (ports.size() < 3 * size) {
+        Path root = directory.path().resolve("network");
+        for (int index = 0; index < size; index++) {
+            homes.add(home(root.resolve(plan.chain().validatorName(index))));
+        }
+        plan.chain().write(root, homes, this::command);
+        start(0); // the bootnode of the others
+        Parallel.run(size - 1, other -> start(other + 1));
+        awaitAll("does not connect to all others", progress -> progress.peers() >= size - 1);
+        for (RunningValidator validator : validators.values()) {
+            validator.allConnected();
+        }
+        awaitAll("does not begin to sign", Progress::signs);
+    }
+
+    private ValidatorHome home(Path path) throws IOException {
+        int port = freePort();
+        int publicPort = port;
+        if (!plan.linkDelay().isZero()) {
+            DelayProxy proxy = new DelayProxy(port, plan.linkDelay());
+            proxies.add(proxy);
+            publicPort = proxy.port();
+        }
+        return new ValidatorHome(path, port, publicPort, freePort(), freePort());
+    }
+
+    private static int freePort() throws IOException {
+        while (true) {
             try (ServerSocket socket =
                     new ServerSocket(NEXT_PORT.getAndIncrement(), 1, InetAddress.getLoopbackAddress())) {
-                ports.add(socket.getLocalPort());
+                return socket.getLocalPort();
             } catch (BindException e) {
                 // Another process has it.
             }
-        }
-        if (isTestnet() && Files.notExists(testnet())) {
-            var unused = command(
-                    "testnet",
-                    "--validators",
-                    Integer.toString(size),
-                    "--out",
-                    testnet().toString(),
-                    "--hosts",
-                    "127.0.0.1",
-                    "--ports",
-                    portList(0),
-                    "--rpc-ports",
-                    portList(1),
-                    "--prometheus-ports",
-                    portList(2));
-        }
-        for (int i = 0; i < size && !plan.linkDelay().isZero(); i++) {
-            proxies.add(new DelayProxy(ports.get(i), plan.linkDelay()));
-        }
-        for (int i = 0; i < size; i++) {
-            start(i);
-        }
-        for (int i = 0; i < size; i++) {
-            awaitRpc(i);
-        }
-        for (int i = 0; i < size; i++) {
-            int index = i;
-            await(index, "does not connect to all others", () -> metric(index, "network_peers") >= size - 1);
         }
     }
 
@@ -146,96 +149,48 @@ final class MeasuredCluster implements AutoCloseable {
                 () -> proxies.stream().mapToInt(DelayProxy::connections).sum() == size * (size - 1) / 2);
     }
 
-    /** Waits until every validator has the blocks that any has now. */
-    void awaitCaughtUp() throws IOException, InterruptedException {
+    /** Waits until every validator has the final blocks that any has now, and returns the height of the last. */
+    long awaitCaughtUp() throws IOException, InterruptedException {
         long highest = 0;
         for (int i = 0; i < size; i++) {
             highest = Math.max(highest, height(i));
         }
         long target = highest;
-        for (int i = 0; i < size; i++) {
-            int index = i;
-            await(index, "does not catch up", () -> height(index) >= target);
+        awaitAll("does not catch up", progress -> progress.height() >= target);
+        return target;
+    }
+
+    private void awaitAll(String failure, Predicate<Progress> isReached) throws IOException, InterruptedException {
+        for (int index = 0; index < size; index++) {
+            RunningValidator validator = validator(index);
+            await(index, failure, () -> isReached.test(validator.progress()));
         }
-    }
-
-    private Path basePath(int index) {
-        return directory.path().resolve(name(index));
-    }
-
-    private boolean isTestnet() {
-        return plan.chain().equals(TESTNET);
-    }
-
-    private Path testnet() {
-        return directory.path().resolve(TESTNET);
-    }
-
-    private String testnetFile(int index, String file) {
-        return testnet().resolve(name(index)).resolve(file).toString();
-    }
-
-    /** The ports of all validators for one purpose. */
-    private String portList(int purpose) {
-        return ports.subList(purpose * size, (purpose + 1) * size).stream()
-                .map(Object::toString)
-                .collect(Collectors.joining(","));
-    }
-
-    private String name(int index) {
-        return isTestnet() ? "validator-" + (index + 1) : KEYS.get(index).id();
     }
 
     /** Starts a validator, for the first time or again. */
     void start(int index) throws IOException {
-        List<String> command = isTestnet()
-                ? List.of("node", "--config", testnetFile(index, "node.toml"), "--exit-with-parent")
-                : developmentNode(index);
-        ProcessBuilder.Redirect log = ProcessBuilder.Redirect.appendTo(
-                directory.path().resolve(name(index) + ".log").toFile());
-        validators[index] = run(plan.builds().get(index), command, log);
+        Host host = plan.hosts().get(index);
+        if (host instanceof Host.Build build) {
+            validators.put(index, ChildValidator.start(build.tree(), homes.get(index), children));
+        } else if (host instanceof Host.ThisProcess here) {
+            validators.put(index, EmbeddedValidator.start(homes.get(index), here.servesRpc()));
+        }
     }
 
-    private List<String> developmentNode(int index) {
-        List<String> command = new ArrayList<>(List.of("node", "--validator", "--chain", plan.chain()));
-        command.add("--" + name(index));
-        command.addAll(List.of("--base-path", basePath(index).toString()));
-        command.addAll(
-                List.of("--listen-addr", "127.0.0.1", "--port", ports.get(index).toString()));
-        command.addAll(List.of("--rpc-port", ports.get(size + index).toString()));
-        command.addAll(List.of("--prometheus-port", ports.get(2 * size + index).toString()));
-        command.add("--exit-with-parent");
-        if (!proxies.isEmpty()) {
-            // Otherwise peers would learn the direct address.
-            command.addAll(List.of("--public-addr", address(index)));
-        }
-        for (int peer = 0; peer < index; peer++) {
-            command.addAll(List.of(
-                    "--bootnodes",
-                    address(peer) + "/p2p/" + PeerIds.of(KEYS.get(peer).node().publicKey())));
-        }
-        return command;
+    private RunningValidator validator(int index) {
+        return Objects.requireNonNull(validators.get(index), "the cluster has not started");
     }
 
-    private String address(int index) {
-        return "/ip4/127.0.0.1/tcp/"
-                + (proxies.isEmpty() ? ports.get(index) : proxies.get(index).port());
+    /** A validator that the plan gives a process of its own. */
+    ChildValidator child(int index) {
+        return (ChildValidator) validator(index);
     }
 
-    private synchronized Process run(Path tree, List<String> arguments, ProcessBuilder.Redirect output)
-            throws IOException {
-        if (closed) {
-            throw new IOException("the benchmark is being stopped");
-        }
-        List<String> command =
-                new ArrayList<>(List.of(tree.resolve("scripts/quorate").toString()));
-        command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(output);
-        builder.redirectError(arguments.get(0).equals("node") ? output : ProcessBuilder.Redirect.INHERIT);
-        builder.environment().keySet().removeIf(variable -> variable.startsWith("QUORATE_"));
-        Process process = builder.start();
-        started.add(process);
-        return process;
+    /** The nodes that run in this process. */
+    List<Node> nodes() {
+        return only(EmbeddedValidator.class, validators.values()).stream()
+                .map(EmbeddedValidator::node)
+                .toList();
     }
 
     void awaitRpc(int index) throws IOException, InterruptedException {
@@ -246,7 +201,7 @@ final class MeasuredCluster implements AutoCloseable {
     Duration startUntilVote(int index) throws IOException, InterruptedException {
         long start = System.nanoTime();
         start(index);
-        await(index, "does not vote", () -> hasVoted(index, start));
+        await(index, "does not vote", () -> child(0).hasVoteOf(homes.get(index).name(), start));
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
@@ -259,14 +214,11 @@ final class MeasuredCluster implements AutoCloseable {
     void await(int index, String failure, Condition condition) throws IOException, InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.holds()) {
-            if (!validators[index].isAlive() || System.nanoTime() > end) {
-                String name = name(index);
-                String why = validators[index].isAlive()
-                        ? " within " + TIMEOUT.toSeconds() + " s"
-                        : ": it ended with status " + validators[index].exitValue();
-                List<String> log = Files.readAllLines(directory.path().resolve(name + ".log"));
-                List<String> last = log.subList(Math.max(0, log.size() - LOG_LINES), log.size());
-                throw new IOException(name + " " + failure + why + ". Its log ends with:\n" + String.join("\n", last));
+            boolean late = System.nanoTime() - end > 0;
+            if (late || !validator(index).isAlive()) {
+                throw new IOException(homes.get(index).name() + " " + failure
+                        + (late ? " within " + TIMEOUT.toSeconds() + " s. " : ". ")
+                        + validator(index).diagnosis());
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }
@@ -274,40 +226,7 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** The height of a validator's last final block; -1 if it does not answer. */
     long height(int index) throws InterruptedException {
-        return call(index, "consensus.state").path("finalizedHeight").asLong(-1);
-    }
-
-    /** Whether the first validator has received a vote of another since a time of {@link System#nanoTime}. */
-    private boolean hasVoted(int index, long since) throws InterruptedException {
-        for (JsonNode validator : call(0, "consensus.validators").path("validators")) {
-            if (validator.path("name").asText().equals(name(index))) {
-                long ago = validator.at("/lastVote/agoMillis").asLong(Long.MAX_VALUE);
-                return ago < TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - since);
-            }
-        }
-        return false;
-    }
-
-    /** The result of a call; a missing node if there is no answer. */
-    private JsonNode call(int index, String method) throws InterruptedException {
-        try {
-            return new RpcConnection(url(index), Duration.ofSeconds(10), token(index))
-                    .call(method, JsonNodeFactory.instance.objectNode(), Duration.ZERO);
-        } catch (IOException | RpcErrorException e) {
-            return MissingNode.getInstance();
-        }
-    }
-
-    /** The token that a node of a testnet writes at each start. */
-    private Optional<String> token(int index) throws IOException {
-        return isTestnet()
-                ? Optional.of(Files.readString(Path.of(testnetFile(index, "data/rpc-token")))
-                        .strip())
-                : Optional.empty();
-    }
-
-    private String url(int index) {
-        return "http://127.0.0.1:" + ports.get(size + index);
+        return validator(index).progress().height();
     }
 
     /** Loads the validators that run with {@code quorate bench} and these options. */
@@ -330,23 +249,22 @@ final class MeasuredCluster implements AutoCloseable {
     /** Starts a load in the background. */
     Process bench(List<String> urls, Duration warmup, Duration duration, String... options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("bench", "--json"));
-        if (Files.exists(testnet())) {
-            // Each member has its own quota, and its own share of the mempool.
-            for (int index = 0; index < size; index++) {
-                arguments.addAll(List.of("--key-file", testnetFile(index, "data/keystore/operator.json")));
-                arguments.addAll(List.of("--passphrase-file", testnetFile(index, "passphrase")));
-            }
-        }
+        // Each member has its own quota, and its own share of the mempool.
+        serving().forEach(home -> arguments.addAll(home.keyOptions()));
         arguments.addAll(List.of("--warmup", warmup.toSeconds() + "s", "--duration", duration.toSeconds() + "s"));
         arguments.addAll(List.of(options));
         urls.forEach(url -> arguments.addAll(List.of("--rpc", url)));
-        return run(plan.generator(), arguments, ProcessBuilder.Redirect.PIPE);
+        return children.start(plan.quorate(), arguments, ProcessBuilder.Redirect.PIPE);
     }
 
     List<String> urls() {
-        return IntStream.range(0, size)
-                .filter(index -> validators[index].isAlive())
-                .mapToObj(this::url)
+        return serving().stream().map(ValidatorHome::url).toList();
+    }
+
+    private List<ValidatorHome> serving() {
+        return validators.keySet().stream()
+                .filter(index -> validator(index).servesRpc())
+                .map(homes::get)
                 .toList();
     }
 
@@ -360,7 +278,7 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** Loads a new development network, as soon as it answers. */
     Load loadDevnet(Duration duration, String... options) throws IOException, InterruptedException {
-        Process devnet = run(plan.generator(), List.of("devnet"), ProcessBuilder.Redirect.PIPE);
+        Process devnet = children.start(plan.quorate(), List.of("devnet"), ProcessBuilder.Redirect.PIPE);
         try (BufferedReader lines = devnet.inputReader(StandardCharsets.UTF_8)) {
             List<String> urls = new ArrayList<>();
             for (String line = lines.readLine(); line != null && !line.isBlank(); line = lines.readLine()) {
@@ -390,29 +308,12 @@ final class MeasuredCluster implements AutoCloseable {
     /** Runs a short command, and returns how many milliseconds it took. */
     double command(String... arguments) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        if (run(plan.generator(), List.of(arguments), ProcessBuilder.Redirect.DISCARD)
+        if (children.start(plan.quorate(), List.of(arguments), ProcessBuilder.Redirect.DISCARD)
                         .waitFor()
                 != 0) {
             throw new IOException("quorate " + String.join(" ", arguments) + " failed");
         }
         return (System.nanoTime() - start) / 1e6;
-    }
-
-    /** Stops a validator by SIGTERM, and returns how long that took. */
-    Duration stop(int index) throws IOException, InterruptedException {
-        long start = System.nanoTime();
-        // Process.destroy would close its input too, and so end it by --exit-with-parent.
-        validators[index].toHandle().destroy();
-        int status = validators[index].waitFor();
-        if (status != 0) {
-            throw new IOException("a validator ended with status " + status + " after SIGTERM");
-        }
-        return Duration.ofNanos(System.nanoTime() - start);
-    }
-
-    /** Kills a validator as a crash would. */
-    void kill(int index) throws InterruptedException {
-        validators[index].destroyForcibly().waitFor();
     }
 
     /** Number of keys that loads have written. */
@@ -423,8 +324,8 @@ final class MeasuredCluster implements AutoCloseable {
     /** Resident memory of the largest validator. */
     long residentMegabytes() throws IOException {
         long max = 0;
-        for (Process validator : validators) {
-            max = Math.max(max, residentMegabytes(validator.pid()));
+        for (int index = 0; index < size; index++) {
+            max = Math.max(max, residentMegabytes(child(index).process().pid()));
         }
         return max;
     }
@@ -437,56 +338,28 @@ final class MeasuredCluster implements AutoCloseable {
     ProcessUsage meanUsage(int... indexes) throws IOException {
         ProcessUsage sum = ProcessUsage.NONE;
         for (int index : indexes) {
-            sum = sum.plus(ProcessUsage.of(validators[index].toHandle()));
+            sum = sum.plus(ProcessUsage.of(child(index).process().toHandle()));
         }
         return sum.per(indexes.length);
     }
 
-    /** The sum of the samples that begin like this; not a number if there is none, or the port is not open. */
-    private double metric(int index, String prefix) throws IOException {
-        URI address = URI.create("http://127.0.0.1:" + ports.get(2 * size + index) + "/metrics");
-        try (InputStream in = address.toURL().openStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.startsWith(prefix))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                    .reduce(Double::sum)
-                    .orElse(Double.NaN);
-        } catch (ConnectException e) {
-            return Double.NaN;
-        }
-    }
-
-    /** Processor time that the running validators have used, in user and system mode. */
+    /** Processor time that the running processes of validators have used, in user and system mode. */
     private Duration cpu() {
-        return Stream.of(validators)
-                .flatMap(validator -> validator.info().totalCpuDuration().stream())
+        return only(ChildValidator.class, validators.values()).stream()
+                .flatMap(validator -> validator.process().info().totalCpuDuration().stream())
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Ends all processes, by force if needed, and deletes their files. */
+    /** Ends all validators and commands, and deletes their files. At Ctrl-C, the shutdown hook waits for a call under way. */
     @Override
-    public void close() {
-        // At Ctrl-C the shutdown hook must wait for a call that is under way.
-        synchronized (directory) {
-            closeOnce();
-        }
-    }
-
-    private void closeOnce() {
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-            closed = true;
-        }
-        started.forEach(Process::destroy);
+    public synchronized void close() {
+        children.close();
+        List<EmbeddedValidator> embedded = only(EmbeddedValidator.class, validators.values());
+        // The shutdown hook keeps this cluster, and must not keep the memory of its nodes.
+        validators.values().removeAll(embedded);
         try {
-            for (Process process : started) {
-                if (!process.waitFor(10, TimeUnit.SECONDS)) {
-                    process.destroyForcibly().waitFor();
-                }
-            }
+            // All stop at once. Otherwise those that still run would keep dialling the others.
+            Parallel.run(embedded.size(), index -> embedded.get(index).close());
             directory.close();
             for (DelayProxy proxy : proxies) {
                 proxy.close();
@@ -494,14 +367,12 @@ final class MeasuredCluster implements AutoCloseable {
         } catch (IOException e) {
             System.err.println("cannot delete " + directory.path() + ": " + e.getMessage());
         } catch (InterruptedException e) {
-            started.forEach(Process::destroyForcibly);
             Thread.currentThread().interrupt();
         }
     }
 
     @Override
     public String toString() {
-        return plan.chain() + " of "
-                + plan.builds().stream().distinct().map(Path::toString).collect(Collectors.joining(" and "));
+        return plan.chain() + " of " + builds();
     }
 }

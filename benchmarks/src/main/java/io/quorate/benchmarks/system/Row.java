@@ -154,7 +154,7 @@ enum Row {
     private static void stop(MeasuredCluster cluster, Sink sink) throws IOException, InterruptedException {
         Process load = cluster.bench(cluster.urls(), Duration.ZERO, Duration.ofSeconds(10), "--rate", "500");
         TimeUnit.SECONDS.sleep(4);
-        sink.add("stop after SIGTERM under load, s", cluster.stop(LAST).toMillis() / 1e3);
+        sink.add("stop after SIGTERM under load, s", cluster.child(LAST).stop().toMillis() / 1e3);
         sink.add("transactions that failed by that stop", (double)
                 Load.of(MeasuredCluster.output(load), Duration.ZERO).lost());
         // The next run must stop a validator that works, not one that still starts.
@@ -168,7 +168,7 @@ enum Row {
 
     /** From the new start of a killed validator to the first vote that another receives. */
     private static void restart(MeasuredCluster cluster, Sink sink) throws IOException, InterruptedException {
-        cluster.kill(LAST);
+        cluster.child(LAST).kill();
         // Some load, so that blocks follow quickly: each is a chance to vote.
         Process load = cluster.bench(cluster.urls(), Duration.ZERO, Duration.ofMinutes(10), "--rate", "100");
         TimeUnit.SECONDS.sleep(2);
@@ -182,7 +182,7 @@ enum Row {
     /** A validator that was down during a load fetches the blocks, while there is no load. */
     private static void catchUp(MeasuredCluster cluster, Effort effort, Sink sink)
             throws IOException, InterruptedException {
-        cluster.kill(LAST);
+        cluster.child(LAST).kill();
         long from = cluster.height(0);
         Duration missed = effort.step().multipliedBy(2);
         Load load = cluster.load(Duration.ZERO, missed, "--clients", CLIENTS);

@@ -29,6 +29,9 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     /** The compilers are quiet when they have work for less than this part of one step. */
     private static final double QUIET_PERCENT = 10;
 
+    @Option(names = "--build", hidden = true, description = "The source tree of this build.")
+    private Path build = Path.of("");
+
     @Option(names = "--validators", split = ",", paramLabel = "N", description = "The sizes. Default: 4,10,25,100.")
     private List<Integer> sizes = List.of(4, 10, 25, 100);
 
@@ -49,7 +52,7 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
         if (Collections.min(sizes) < 1) {
             throw new IllegalArgumentException("--validators: give sizes of at least 1");
         }
-        InProcessNetwork.checkOpenFiles(Collections.max(sizes));
+        EmbeddedValidator.checkOpenFiles(Collections.max(sizes));
         String machine = Figures.machine();
         Figures figures =
                 new Figures(sizes.stream().map(size -> size + " validators").toList());
@@ -71,9 +74,10 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     private void measure(int size, Row.Sink sink) throws IOException, InterruptedException {
         Duration delta = Collections.min(List.of(Parameters.MAX_DELTA, DELTA_PER_VALIDATOR.multipliedBy(size)));
         sink.add("Delta, ms", (double) delta.toMillis());
-        long start = System.nanoTime();
-        try (TemporaryDirectory directory = TemporaryDirectory.create();
-                InProcessNetwork network = InProcessNetwork.start(directory.path(), size, delta)) {
+        try (MeasuredCluster network =
+                MeasuredCluster.of(ClusterPlan.inThisProcess(ClusterPlan.launcher(build), size, delta))) {
+            long start = System.nanoTime();
+            network.start();
             sink.add("start until all are connected and sign, s", (System.nanoTime() - start) / 1e9);
             sink.add("warm-up, s", warmUp(network).toMillis() / 1e3);
             for (int run = 0; run < timing.runs(); run++) {
@@ -83,7 +87,7 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     }
 
     /** Loads the network until the compilers are quiet or the time is up, and returns how long that took. */
-    private Duration warmUp(InProcessNetwork network) throws IOException, InterruptedException {
+    private Duration warmUp(MeasuredCluster network) throws IOException, InterruptedException {
         long start = System.nanoTime();
         boolean quiet = false;
         while (!quiet && System.nanoTime() - start < timing.warmup().toNanos()) {

@@ -4,12 +4,13 @@
  * <pre>
  *   ClusterBenchmark --runs--> Row --loads--> MeasuredCluster --Load--> Figures
  *   CompareBenchmark, LinksBenchmark --ClusterPlan--> MeasuredCluster --Load, ProcessUsage--> Figures
- *   ValidatorsBenchmark --runs--> BlockCost --loads--> InProcessNetwork, and reads ThreadTimes --> Figures, Plot
+ *   ValidatorsBenchmark --runs--> BlockCost --loads--> MeasuredCluster, and reads ThreadTimes --> Figures, Plot
  *   StateBenchmark --commits--> the store of a node
  * </pre>
  *
- * <p>Each validator of a {@code MeasuredCluster} is a process of the build that is measured, and so is the load generator,
- * {@code quorate bench}. The validators of an {@code InProcessNetwork} run in the benchmark's own process.
+ * <p>Every network is a {@code MeasuredCluster}, and every load is a process of {@code quorate bench}. A {@code ClusterChain}
+ * fills a {@code ValidatorHome} for each validator. From there it runs as a {@code ChildValidator}, a process of the build
+ * that is measured, or as an {@code EmbeddedValidator} in the benchmark's own process.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.benchmarks.system;

@@ -8,24 +8,34 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
 class BlockCostTest {
     private static final int SIGNATURE_BYTES = 64;
 
+    /** The launcher would start a second build during this one. */
+    private static final List<String> QUORATE = List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            "io.quorate.cli.Main");
+
     @Test
-    void fourValidatorsEachCheckAndSendVotes(@TempDir Path directory) throws Exception {
+    void fourValidatorsEachCheckAndSendVotes() throws Exception {
         Map<String, Double> figures = new HashMap<>();
-        try (InProcessNetwork network = InProcessNetwork.start(directory, 4, Duration.ofSeconds(1))) {
+        try (MeasuredCluster network =
+                MeasuredCluster.of(ClusterPlan.inThisProcess(QUORATE, 4, Duration.ofSeconds(1)))) {
+            network.start();
             assertThat(network.nodes())
                     .hasSize(4)
                     .allSatisfy(node -> assertThat(node.peers()).hasSize(3));
-            var unused = network.write();
+
             BlockCost.measure(network, Duration.ofSeconds(1), figures::put);
         }
 
@@ -44,7 +54,7 @@ class BlockCostTest {
 
     @Test
     void aSetThatNeedsTooManyOpenFilesIsRefused() {
-        assertThatThrownBy(() -> InProcessNetwork.checkOpenFiles(100_000))
+        assertThatThrownBy(() -> EmbeddedValidator.checkOpenFiles(100_000))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("ulimit -n");
     }

@@ -1,0 +1,43 @@
+package io.quorate.benchmarks.system;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Starts processes of {@code quorate}, and ends them all when it is closed. Thread-safe. */
+final class ChildProcesses implements AutoCloseable {
+    private final List<Process> started = new ArrayList<>();
+    private boolean closed;
+
+    synchronized Process start(List<String> quorate, List<String> arguments, ProcessBuilder.Redirect output)
+            throws IOException {
+        if (closed) {
+            throw new IOException("the benchmark is being stopped");
+        }
+        List<String> command = new ArrayList<>(quorate);
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(output);
+        builder.redirectError(arguments.get(0).equals("node") ? output : ProcessBuilder.Redirect.INHERIT);
+        builder.environment().keySet().removeIf(variable -> variable.startsWith("QUORATE_"));
+        Process process = builder.start();
+        started.add(process);
+        return process;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        started.forEach(Process::destroy);
+        try {
+            for (Process process : started) {
+                if (!process.waitFor(10, TimeUnit.SECONDS)) {
+                    process.destroyForcibly().waitFor();
+                }
+            }
+        } catch (InterruptedException e) {
+            started.forEach(Process::destroyForcibly);
+            Thread.currentThread().interrupt();
+        }
+    }
+}

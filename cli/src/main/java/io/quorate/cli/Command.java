@@ -30,7 +30,6 @@ import io.quorate.cli.simulate.SimulateCommand;
 import io.quorate.cli.status.DiagnoseCommand;
 import io.quorate.cli.status.PeersCommand;
 import io.quorate.cli.status.StatusCommand;
-import io.quorate.cli.status.TopCommand;
 import io.quorate.cli.store.InspectCommand;
 import io.quorate.cli.store.RestartCommand;
 import io.quorate.cli.store.SnapshotCommand;
@@ -51,7 +50,6 @@ enum Command {
     NODE(Group.NODE),
     DEVNET(Group.NODE),
     STATUS(Group.NODE),
-    TOP(Group.NODE),
     DIAGNOSE(Group.NODE),
     PEERS(Group.NODE),
     TOKEN(Group.NODE),
@@ -138,7 +136,7 @@ enum Command {
      */
     SavedSettings.Scope savedSettings() {
         return switch (this) {
-            case STATUS, TOP, DIAGNOSE, PEERS, TOKEN, INSTANCE, POLICY, MEMBER, PROPOSAL, VALIDATOR ->
+            case STATUS, DIAGNOSE, PEERS, TOKEN, INSTANCE, POLICY, MEMBER, PROPOSAL, VALIDATOR ->
                 SavedSettings.Scope.NETWORK;
             default ->
                 group == Group.DECISIONS || group == Group.MODULES
@@ -154,7 +152,6 @@ enum Command {
             case NODE -> new NodeCommand(terminal, context.runner());
             case DEVNET -> new DevnetCommand(terminal);
             case STATUS -> new StatusCommand(terminal);
-            case TOP -> new TopCommand(terminal);
             case PEERS -> new PeersCommand(terminal);
             case DIAGNOSE -> new DiagnoseCommand(terminal);
             case INSTANCE -> new InstanceCommand(terminal).specification();

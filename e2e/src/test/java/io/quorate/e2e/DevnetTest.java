@@ -81,7 +81,7 @@ class DevnetTest {
                 "--validators", "4", "--base-path", directory.resolve("kept").toString())) {
             Await.until("the live view", devnet::toString, () -> {
                 assertThat(devnet.isAlive()).as(devnet.toString()).isTrue();
-                return devnet.out().contains("  dave: height ");
+                return devnet.out().contains("  alice: height ");
             });
             List<Long> children = children(devnet);
             assertThat(children).hasSize(4).allMatch(DevnetTest::isAlive);
@@ -116,7 +116,7 @@ class DevnetTest {
             }
             assertThat(devnet.out())
                     .contains("All validators have stopped; data and logs are in ")
-                    .doesNotContain("stopped with exit status", "no answer", ": stopped");
+                    .doesNotContain("stopped with exit status", "no answer");
             assertThat(devnet.err()).isEmpty();
             assertThat(directory.resolve("kept").resolve("alice")).isDirectory();
         }

@@ -46,8 +46,8 @@ class DiskCommandsTest {
                 Cli.words(directory, "inspect --chain dev --base-path DIR/new --rpc-port " + port))) {
             Await.until("the server", inspect::toString, () -> inspect.out().contains("serving"));
 
-            assertThat(Cli.succeed(directory, "top --rpc http://127.0.0.1:" + port))
-                    .contains("a stopped node", "height 1,", "waiting for nothing");
+            assertThat(Cli.succeed(directory, "status --rpc http://127.0.0.1:" + port))
+                    .contains("a stopped node", "height      1 final", "waiting for nothing");
             assertThat(CommandResult.of("instance", "register", "alice/one", "--rpc", "http://127.0.0.1:" + port)
                             .err())
                     .contains("STOPPED");

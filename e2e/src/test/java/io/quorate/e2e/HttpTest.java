@@ -350,7 +350,7 @@ class HttpTest {
     }
 
     @Test
-    void topAndPeersShowTheOtherValidators() throws Exception {
+    void statusAndPeersShowTheOtherValidators() throws Exception {
         Await.until(
                 "bob as a peer",
                 () -> command("peers").toString(),
@@ -358,6 +358,6 @@ class HttpTest {
         assertThat(command("peers").out())
                 .containsSubsequence("\nbob ", BuildInfo.CURRENT.version(), BuildInfo.CURRENT.commit());
 
-        assertThat(command("top").out()).contains("self", "\nbob ", "\ncharlie ");
+        assertThat(command("status").out()).contains("\n  alice ", "\n  bob ", "\n  charlie ");
     }
 }

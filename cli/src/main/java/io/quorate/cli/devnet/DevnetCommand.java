@@ -2,6 +2,9 @@ package io.quorate.cli.devnet;
 
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.rpc.Credentials;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.status.LiveStatus;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.FileErrors;
@@ -9,6 +12,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -88,10 +92,27 @@ public final class DevnetCommand implements Callable<Integer> {
             if (!exitAfterDemo) {
                 terminal.print("Inspect it with: " + demonstration.showCommand());
                 terminal.print("");
-                new LiveTable(terminal, devnet).run();
+                watch(devnet);
             }
             return 0;
         }
+    }
+
+    /** Shows the status of the first validator that answers, until the devnet is closed. */
+    private void watch(Devnet devnet) throws InterruptedException {
+        List<String> urls =
+                devnet.validators().stream().map(ValidatorProcess::rpcUrl).toList();
+        terminal.print("Press Ctrl-C to stop all validators. Dashboard: " + urls.get(0)
+                + "/ (each validator serves one at its RPC address)");
+        terminal.print("");
+        LiveStatus live = new LiveStatus(terminal, RpcClient.at(urls, Credentials.DEFAULT));
+        live.run(() -> {
+            devnet.exitMessages().forEach(live::announce);
+            if (devnet.allExited()) {
+                throw OperatorException.failure("all validators have stopped");
+            }
+            return !devnet.isClosed();
+        });
     }
 
     private Path directory() {

@@ -53,12 +53,8 @@ final class ValidatorProcess {
         this.client = RpcClient.at(url(ports.rpc()));
     }
 
-    private static String address(int port) {
-        return "127.0.0.1:" + port;
-    }
-
     private static String url(int port) {
-        return "http://" + address(port);
+        return "http://127.0.0.1:" + port;
     }
 
     /** Starts the process. It may still fail afterwards. */
@@ -116,16 +112,6 @@ final class ValidatorProcess {
 
     String rpcUrl() {
         return url(ports.rpc());
-    }
-
-    /** For the table. */
-    String rpcAddress() {
-        return address(ports.rpc());
-    }
-
-    /** For the table. */
-    String metricsAddress() {
-        return metricsAddress;
     }
 
     String metricsUrl() {

@@ -2,6 +2,7 @@ package io.quorate.cli.keys;
 
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
+import io.quorate.cli.options.Rounds;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.file.TextFile;
@@ -14,6 +15,8 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.signer.SignerHome;
+import io.quorate.node.signer.SignerJournal;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.StorageException;
@@ -220,15 +223,35 @@ record ProtectionCommand(Terminal terminal) {
                         + " If other nodes have an old vote, the two prove equivocation: the validator is slashed"
                         + " and jailed permanently. Use it only if the chain has halted because this validator"
                         + " cannot vote either way.",
+                "",
+                "A signer has a journal of its own. Stop the node and the signer, and run this command for"
+                        + " both: on the signer's host with --key-name.",
                 ""
             },
             footer = {"", "Example:", "  quorate key protection resume --base-path DIR --chain mine.json"})
     int resume(
             @Mixin JournalOptions options,
             @Option(names = "--round", paramLabel = "EPOCH/VIEW", description = "The round whose votes to discard.")
-                    Optional<String> round) {
+                    Optional<String> round,
+            @Option(
+                            names = "--key-name",
+                            paramLabel = "NAME",
+                            description =
+                                    "Discard the votes of this key at a signer. --base-path is then the signer's.")
+                    Optional<String> keyName) {
+        Optional<Round> discarded = round.map(text -> Rounds.parse("--round", text));
+        if (keyName.isEmpty()) {
+            resumeNode(options, discarded);
+        } else if (discarded.isPresent()) {
+            resumeSigner(options, keyName.get(), discarded.get());
+        } else {
+            throw OperatorException.usage("--key-name needs --round EPOCH/VIEW, as quorate diagnose prints it");
+        }
+        return 0;
+    }
+
+    private void resumeNode(JournalOptions options, Optional<Round> discarded) {
         options.requireJournal();
-        Optional<Round> discarded = round.map(ProtectionCommand::round);
         boolean silenced = options.with((base, journal) -> {
             List<Entry> kept = new ArrayList<>();
             boolean[] found = {false};
@@ -257,19 +280,18 @@ record ProtectionCommand(Terminal terminal) {
                         silenced
                                 ? "this validator will resume signing when it is started"
                                 : "signing was not suspended: nothing changed"));
-        return 0;
     }
 
-    private static Round round(String text) {
-        String[] parts = text.split("/", -1);
-        try {
-            if (parts.length == 2) {
-                return Round.of(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
+    private void resumeSigner(JournalOptions options, String name, Round round) {
+        try (SignerJournal journal = new SignerHome(options.basePath()).journal(name, options.chainId())) {
+            List<Vote> discarded = journal.history().resume(round);
+            if (discarded.isEmpty()) {
+                throw OperatorException.failure("key " + name + " has no stored vote of round " + round
+                        + ", and its floor is " + journal.history().floor() + ": check --round");
             }
-        } catch (IllegalArgumentException e) {
-            // reported below
+            discarded.forEach(vote -> terminal.print(
+                    "discarded " + vote.subject() + ": a vote that contradicts it is evidence of equivocation"));
         }
-        throw OperatorException.usage("--round: invalid round '" + text + "': expected EPOCH/VIEW, such as 12/345");
     }
 
     private static ProtectionFile read(Path file) {

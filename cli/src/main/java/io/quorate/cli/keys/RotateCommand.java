@@ -25,7 +25,8 @@ final class RotateCommand extends ClientCommand<Rotated> {
     @Option(
             names = "--proof",
             paramLabel = "FILE",
-            description = "Rotate to a key of the node's signer instead: a file from quorate signer prove-rotation.")
+            description =
+                    "Rotate to a key of the node's signer instead: a file from quorate signer prove --for rotation.")
     private Optional<Path> proof = Optional.empty();
 
     RotateCommand(Terminal terminal) {

@@ -17,7 +17,8 @@ public record SignerProofFile(
         @Doc("in a rotation, the signature of the old key, if the signer holds that too")
         Optional<Signature> oldProof) {
     public static SignerProofFile read(Path file) {
-        return JsonFiles.read(file, SignerProofFile.class, "a file of quorate signer prove-rotation or prove-join");
+        return JsonFiles.read(
+                file, SignerProofFile.class, "a file of quorate signer prove --for rotation or --for join");
     }
 
     /** The statement with which a key agrees to validate for an account. */

@@ -19,6 +19,10 @@ public final class ClientOptions {
         return node.client();
     }
 
+    public boolean isJson() {
+        return json;
+    }
+
     public boolean printed(JsonNode node, Terminal terminal) {
         if (json) {
             terminal.print(CliJson.pretty(node));

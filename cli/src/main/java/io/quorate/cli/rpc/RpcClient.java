@@ -39,7 +39,12 @@ public record RpcClient(RpcConnection connection) {
 
     /** Creates a client with these credentials. */
     public static RpcClient at(String url, Credentials credentials) {
-        return at(List.of(url), credentials, Durations.parse(DEFAULT_TIMEOUT));
+        return at(List.of(url), credentials);
+    }
+
+    /** Creates a client that fails over between these nodes, with the default timeout. */
+    public static RpcClient at(List<String> urls, Credentials credentials) {
+        return at(urls, credentials, Durations.parse(DEFAULT_TIMEOUT));
     }
 
     /** Creates a client that fails over to the next node when one is unreachable or stale. */

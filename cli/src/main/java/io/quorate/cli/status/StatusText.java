@@ -1,7 +1,10 @@
 package io.quorate.cli.status;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.governance.UpgradeText;
 import io.quorate.api.json.Doc;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.BuiltInAnswers.Totals;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
@@ -9,22 +12,28 @@ import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
+import io.quorate.api.rpc.GovernanceAnswers.Upgrades;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.version.BuildInfo;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.client.Consistency;
+import io.quorate.client.RpcErrorException;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
  * Formats a node's status, including whether each validator is connected and voting.
  *
  * @param url the node's address
- * @param all the results of the RPC methods that {@link StatusCommand} calls
+ * @param all what the node has answered
  */
 record StatusText(String url, Answers all) {
     /** A peer sends something every 5 s (network.md, Defence). */
@@ -37,9 +46,42 @@ record StatusText(String url, Answers all) {
             @Doc("of net.peers") Peers network,
             @Doc("if the state can be read") Optional<Totals> summary,
 
-            @Doc("of chain.upgrade, if one is scheduled") Optional<Upgrade> upgrade) {}
+            @Doc("of chain.upgrade, if one is scheduled") Optional<Upgrade> upgrade) {
+        static Answers of(RpcClient client) throws RpcErrorException, IOException, InterruptedException {
+            return new Answers(
+                    client.tryCall("consensus.state", Json.object(), ConsensusReport.class),
+                    client.tryCall("consensus.health", Json.object(), Health.class),
+                    client.tryCall("consensus.validators", Json.object(), Validators.class),
+                    client.tryCall("net.peers", Json.object(), Peers.class),
+                    read(client, "system.get_state", Json.object().put("limit", 5), State.class)
+                            .flatMap(State::summary),
+                    read(client, "chain.upgrade", Json.object(), Upgrades.class).flatMap(Upgrades::upgrade));
+        }
+
+        /** Empty if the node cannot read its state, as when its disk hangs. The rest of the status is needed most then. */
+        private static <T extends Record> Optional<T> read(
+                RpcClient client, String method, ObjectNode parameters, Class<T> type)
+                throws IOException, InterruptedException {
+            try {
+                return Optional.of(client.with(Consistency.STALE).tryCall(method, parameters, type));
+            } catch (RpcErrorException e) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    /** The status in one line, for a log. */
+    String summary() {
+        ConsensusReport state = all.consensus();
+        return self(state, all.health()) + ": height " + state.finalizedHeight() + ", view " + state.epoch() + "/"
+                + state.view() + ", " + all.network().peers().size() + " peers";
+    }
 
     List<String> lines() {
+        return lines(OptionalDouble.empty());
+    }
+
+    List<String> lines(OptionalDouble blocksPerSecond) {
         ConsensusReport state = all.consensus();
         List<String> lines = new ArrayList<>();
         lines.add("node        " + self(state, all.health()) + signing() + " at " + url);
@@ -49,6 +91,9 @@ record StatusText(String url, Answers all) {
                 .ifPresent(summary -> lines.add("chain       " + summary.chain() + ", id "
                         + shortened(summary.chainId().toString())));
         lines.add("height      " + state.finalizedHeight() + " final"
+                + (blocksPerSecond.isPresent()
+                        ? String.format(Locale.ROOT, ", %.1f blocks/s", blocksPerSecond.getAsDouble())
+                        : "")
                 + (state.syncTarget().isPresent()
                         ? (is(Progress.LEFT_BEHIND) ? ", its peers are at " : ", catching up to ")
                                 + state.syncTarget().orElseThrow()
@@ -177,10 +222,12 @@ record StatusText(String url, Answers all) {
         lines.add("peers       " + peers.size());
         peers.forEach(peer -> lines.add(String.format(
                 Locale.ROOT,
-                "  %-10s %-8s height %-8s %s%s",
+                "  %-10s %-8s height %-8s in %-8s out %-8s %s%s",
                 peer.validator().orElse("-"),
                 peer.direction(),
                 peer.finalizedHeight(),
+                PeersCommand.bytes(peer.bytesIn()),
+                PeersCommand.bytes(peer.bytesOut()),
                 peer.address(),
                 silence(peer))));
     }

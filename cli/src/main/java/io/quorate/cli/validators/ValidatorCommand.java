@@ -115,7 +115,7 @@ public final class ValidatorCommand {
             @Option(
                             names = "--proof",
                             paramLabel = "FILE",
-                            description = "Join with a key at a signer: a file from quorate signer prove-join.")
+                            description = "Join with a key at a signer: a file from quorate signer prove --for join.")
                     Optional<Path> proofFile)
             throws InterruptedException {
         SigningClient operator = new SigningClient(node.client(), keys.operator(terminal, scheme.scheme()));

@@ -27,7 +27,7 @@ final class CommandReference {
             new OptionSet("signing", "vote", "--chain|--key-file|--passphrase-file"),
             new OptionSet("owner", "member sign", "--chain|--owner-key|--passphrase-file|--yes"),
             new OptionSet("request", "validator leave", "--member|--out|--sequence|--valid-for"),
-            new OptionSet("signer", "signer resume", "--base-path|--key-name"),
+            new OptionSet("signer", "signer recover", "--base-path|--key-name"),
             new OptionSet("secret", "signer run", "--passphrase-file|--pin-file"),
             new OptionSet("module", "genesis new", "--module.*"),
             new OptionSet("parameter", "genesis new", "--block-interval|--delta|--epoch-duration|--max-block.*"));

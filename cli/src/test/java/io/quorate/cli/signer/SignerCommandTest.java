@@ -37,7 +37,11 @@ class SignerCommandTest {
     Path directory;
 
     private CommandResult signer(String line) {
-        return CommandResult.of(("signer " + line + " --chain local4 --base-path " + directory).split(" "));
+        return run("signer " + line);
+    }
+
+    private CommandResult run(String line) {
+        return CommandResult.of((line + " --chain local4 --base-path " + directory).split(" "));
     }
 
     private PublicKey key(String name) {
@@ -58,10 +62,10 @@ class SignerCommandTest {
     @Test
     void statementsAreSignedAsTheChainExpectsThem() {
         signer("new-key --key-name second");
-        signer("prove-rotation --key-name second --account " + ACCOUNT + " --old-key " + key("first") + " --out "
+        signer("prove --for rotation --key-name second --account " + ACCOUNT + " --old-key " + key("first") + " --out "
                 + directory.resolve("rotation"));
-        signer("prove-join --key-name first --account " + ACCOUNT + " --out " + directory.resolve("join"));
-        signer("prove-key --key-name first --member acme --owner " + ACCOUNT + " --out "
+        signer("prove --for join --key-name first --account " + ACCOUNT + " --out " + directory.resolve("join"));
+        signer("prove --for replacement --key-name first --member acme --owner " + ACCOUNT + " --out "
                 + directory.resolve("possession"));
 
         SignerProofFile rotation = SignerProofFile.read(directory.resolve("rotation"));
@@ -93,7 +97,8 @@ class SignerCommandTest {
 
         assertThat(signer("recover --key-name first --floor 7/9").status()).isZero();
 
-        assertThat(signer("resume --key-name first --round 7/9").err()).contains("its floor is 7/9");
+        assertThat(run("key protection resume --key-name first --round 7/9").err())
+                .contains("its floor is 7/9");
         assertThat(signer("lower-floor --key-name first --epoch 7").err())
                 .contains("unknown what this key signed up to epoch 7");
         assertThat(signer("lower-floor --key-name first --epoch 8").out()).contains("signs from epoch 8 on");
@@ -129,5 +134,21 @@ class SignerCommandTest {
 
             assertThat(signer(run).err()).contains("3 problems", "holds no key", "signing journal", "is in use");
         }
+    }
+
+    @Test
+    void aProofTakesExactlyTheOptionsOfItsPurpose() {
+        Path out = directory.resolve("proof");
+        String prove = "prove --key-name first --account " + ACCOUNT + " --out " + out;
+
+        assertThat(signer(prove + " --for rotation").err()).contains("add --old-key");
+        assertThat(signer(prove + " --for join --member acme").err()).contains("omit --member");
+        assertThat(signer(prove + " --for fun").err()).contains("join, rotation or replacement");
+        assertThat(out).doesNotExist();
+    }
+
+    @Test
+    void resumingAtASignerNeedsARound() {
+        assertThat(run("key protection resume --key-name first").err()).contains("needs --round");
     }
 }

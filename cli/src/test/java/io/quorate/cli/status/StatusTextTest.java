@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.PartialAnswers;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,10 +79,14 @@ class StatusTextTest {
                         .put("validator", "bob")
                         .put("direction", "inbound")
                         .put("finalizedHeight", 7)
+                        .put("bytesIn", 999)
+                        .put("bytesOut", 1_500)
                         .put("address", "10.0.0.2:30333")
                         .put("silentMillis", 14_200));
 
-        assertThat(lines()).endsWith("  bob        inbound  height 7        10.0.0.2:30333, last seen 14 s ago");
+        assertThat(lines())
+                .endsWith(
+                        "  bob        inbound  height 7        in 999 B    out 1.5 kB   10.0.0.2:30333, last seen 14 s ago");
     }
 
     @Test
@@ -130,5 +135,21 @@ class StatusTextTest {
         health.put("version", "0.0.7").put("commit", "04d68e57a1");
 
         assertThat(lines()).contains("version     0.0.7+04d68e57a1");
+    }
+
+    @Test
+    void byteCountsAreAbbreviated() {
+        assertThat(List.of(0L, 999L, 1_000L, 999_949L, 999_950L, 12_345_678L, Long.MAX_VALUE))
+                .extracting(PeersCommand::bytes)
+                .containsExactly("0 B", "999 B", "1.0 kB", "999.9 kB", "1.0 MB", "12.3 MB", "9.2 EB");
+    }
+
+    @Test
+    void theBlockRateFollowsTheHeight() {
+        state.put("finalizedHeight", 30).set("self", member(0, "alice"));
+        StatusText text = new StatusText("http://node", PartialAnswers.parse(all, StatusText.Answers.class));
+
+        assertThat(text.lines(OptionalDouble.of(5))).contains("height      30 final, 5.0 blocks/s");
+        assertThat(text.summary()).isEqualTo("alice: height 30, view 0/0, 0 peers");
     }
 }

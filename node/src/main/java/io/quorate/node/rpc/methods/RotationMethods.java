@@ -42,7 +42,8 @@ final class RotationMethods {
             + " stores the new key, unless one of its signer is given.")
     CompletableFuture<RpcAnswer<Rotated>> rotateKey(
             @Doc("a new key that this node's signer holds") Optional<PublicKey> key,
-            @Doc("that key's signature of the rotation, from quorate signer prove-rotation") Optional<Signature> proof,
+            @Doc("that key's signature of the rotation, from quorate signer prove --for rotation")
+                    Optional<Signature> proof,
             @Doc("the old key's signature, if that key is at the signer too") Optional<Signature> oldProof)
             throws RpcException {
         ChainQueries queries = new ChainQueries(node.blocks().state());
@@ -99,7 +100,7 @@ final class RotationMethods {
         return refused(
                 StakingFailures.INVALID_KEY,
                 "key " + key.brief()
-                        + " is at a signer: run quorate signer prove-rotation there, and pass its file to quorate key rotate --proof");
+                        + " is at a signer: run quorate signer prove --for rotation there, and pass its file to quorate key rotate --proof");
     }
 
     private Epoch epochAfter(Height height) {

@@ -95,7 +95,6 @@
           </includes>
           <systemPropertyVariables>
             <distribution>${project.basedir}/../cli/target/quorate-${project.version}/quorate-${project.version}</distribution>
-            <quorate.test.insecureKeyEncryption>true</quorate.test.insecureKeyEncryption>
           </systemPropertyVariables>
         </configuration>
         <executions>

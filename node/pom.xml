@@ -111,10 +111,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables>
-            <!-- Otherwise every encrypted key of a test costs a full scrypt. The tests of crypto cover the real cost. -->
-            <quorate.test.insecureKeyEncryption>true</quorate.test.insecureKeyEncryption>
-          </systemPropertyVariables>
           <environmentVariables>
             <!-- A node writes its operator's token there, by default in the developer's home. -->
             <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>

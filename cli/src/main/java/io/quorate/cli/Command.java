@@ -39,6 +39,7 @@ import io.quorate.cli.transactions.KvCommand;
 import io.quorate.cli.transactions.QueryCommand;
 import io.quorate.cli.transactions.TxCommand;
 import io.quorate.cli.validators.ValidatorCommand;
+import io.quorate.crypto.keystore.ScryptCost;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -117,7 +118,7 @@ enum Command {
         this.group = group;
     }
 
-    record Context(Terminal terminal, NodeRunner runner) {}
+    record Context(Terminal terminal, NodeRunner runner, ScryptCost keyCost) {}
 
     String id() {
         return name().toLowerCase(Locale.ROOT);
@@ -149,7 +150,7 @@ enum Command {
     Object create(Context context, String subcommand) {
         Terminal terminal = context.terminal();
         return switch (this) {
-            case NODE -> new NodeCommand(terminal, context.runner());
+            case NODE -> new NodeCommand(terminal, context.runner(), context.keyCost());
             case DEVNET -> new DevnetCommand(terminal);
             case STATUS -> new StatusCommand(terminal);
             case PEERS -> new PeersCommand(terminal);
@@ -169,15 +170,15 @@ enum Command {
             case TX -> new TxCommand(terminal);
             case RECEIPT -> new ReceiptCommand(terminal);
             case VERIFY -> new VerifyCommand(terminal);
-            case MEMBER -> new MemberCommand(terminal).specification();
+            case MEMBER -> new MemberCommand(terminal, context.keyCost()).specification();
             case PROPOSAL -> new ProposalCommand(terminal).specification();
             case VALIDATOR -> new ValidatorCommand(terminal);
-            case KEY -> new KeyCommand(terminal).specification(subcommand);
+            case KEY -> new KeyCommand(terminal, context.keyCost()).specification(subcommand);
             case SIGNER -> new SignerCommand(terminal).specification();
             case TOKEN -> new TokenCommand(terminal);
             case PROFILE -> new ProfileCommand(terminal);
             case GENESIS -> new GenesisCommand(terminal);
-            case TESTNET -> new TestnetCommand(terminal);
+            case TESTNET -> new TestnetCommand(terminal, context.keyCost());
             case SNAPSHOT -> new SnapshotCommand(terminal);
             case RESTART -> new RestartCommand(terminal);
             case FORENSICS -> new ForensicsCommand(terminal);

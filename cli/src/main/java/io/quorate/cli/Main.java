@@ -9,6 +9,7 @@ import io.quorate.cli.terminal.SystemText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
 import io.quorate.crypto.keystore.KeystoreException;
+import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.daemon.Daemon;
@@ -66,7 +67,7 @@ public final class Main {
         } catch (OperatorException e) {
             System.exit(failed(e, words, terminal));
         }
-        System.exit(run(args, terminal, Daemon::run));
+        System.exit(run(args, terminal, Daemon::run, ScryptCost.DEFAULT));
     }
 
     private static boolean isNode(String[] args) {
@@ -107,11 +108,15 @@ public final class Main {
         }
     }
 
-    /** Runs the command line and returns the exit status. Never throws. */
-    public static int run(String[] args, Terminal terminal, NodeRunner runner) {
+    /**
+     * Runs the command line and returns the exit status. Never throws.
+     *
+     * @param keyCost with which the new keys of members and nodes are encrypted
+     */
+    public static int run(String[] args, Terminal terminal, NodeRunner runner, ScryptCost keyCost) {
         List<String> words = Arrays.asList(args);
         try {
-            return execute(words, new Command.Context(terminal, runner));
+            return execute(words, new Command.Context(terminal, runner, keyCost));
         } catch (RuntimeException | Error e) {
             return failed(e, words, terminal);
         }

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.cluster.TestKeyCost;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -12,7 +13,8 @@ public final class CommandModels {
 
     /** Every command, followed by its subcommands. */
     public static List<CommandSpec> all() {
-        Command.Context context = new Command.Context(Terminal.system(), (config, keys, reloadConfig) -> {});
+        Command.Context context =
+                new Command.Context(Terminal.system(), (config, keys, reloadConfig) -> {}, TestKeyCost.CHEAP);
         return Stream.of(Command.values())
                 .flatMap(command -> withSubcommands(Main.commandLine(command, context)))
                 .toList();

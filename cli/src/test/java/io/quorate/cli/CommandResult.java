@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.cluster.TestKeyCost;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -31,7 +32,7 @@ public record CommandResult(int status, String out, String err) {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 environment,
                 colour);
-        int status = Main.run(words, terminal, runner);
+        int status = Main.run(words, terminal, runner, TestKeyCost.CHEAP);
         return new CommandResult(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

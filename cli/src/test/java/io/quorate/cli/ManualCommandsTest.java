@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.cluster.TestKeyCost;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -22,7 +23,8 @@ class ManualCommandsTest {
     private static final Pattern RUNNABLE = Pattern.compile("(?m)^ *```sh\\b");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(?:sh|shell)\\b[^\n]*\n(.*?)^ *```");
 
-    private final Command.Context context = new Command.Context(Terminal.system(), (config, keys, reload) -> {});
+    private final Command.Context context =
+            new Command.Context(Terminal.system(), (config, keys, reload) -> {}, TestKeyCost.CHEAP);
     private final Map<Command, CommandSpec> models = new EnumMap<>(Command.class);
 
     /** A name counts only as a string, as {@code Document.of} takes it: a comment runs nothing. */

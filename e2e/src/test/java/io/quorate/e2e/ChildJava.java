@@ -100,8 +100,6 @@ final class ChildJava {
                 List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xms64m", "-Xmx256m"));
         // Classes that our own compiler made need no verification.
         options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-        // Key files that the process creates get a cheap key derivation.
-        options.add("-Dquorate.test.insecureKeyEncryption=true");
         // On the class path, Java would check the signature of this large jar at each start.
         LIBRARIES.stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("bcprov"))

@@ -48,7 +48,9 @@ abstract class CrashFixture {
                 .validators(names)
                 .genesis(json -> json.put("delta", "250ms"))
                 .prepare();
-        members = Stream.of(names).map(name -> new MemberProcess(cluster, name)).toList();
+        members = Stream.of(names)
+                .map(name -> new MemberProcess(cluster, name, CheckpointingNode.class.getName()))
+                .toList();
     }
 
     void startClients(int perNode, int pauseMillis) {

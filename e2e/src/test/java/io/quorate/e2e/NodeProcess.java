@@ -42,8 +42,6 @@ final class NodeProcess implements AutoCloseable {
         command.add(ChildJava.PROGRAM);
         // The JVM options of this process, such as a coverage agent.
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        // So that nodes write checkpoints of their state all the time: under load, each second or more often.
-        command.add("-Dquorate.stateBufferKiB=64");
         // So that the temporary files of a killed node are deleted with the test's directory.
         command.add("-Djava.io.tmpdir=" + directory);
         command.add("-Duser.home=" + directory);

@@ -37,7 +37,7 @@ class DeterminismTest {
     private static final List<Long> SEEDS = List.of(4L, 5L);
 
     /** Environment variable with the home of another Java version. */
-    private static final String OTHER_JAVA = "QUORATE_OTHER_JAVA_HOME";
+    private static final String OTHER_JAVA = "OTHER_JAVA_HOME";
 
     private static final List<String> EXPECTED = RandomChain.fingerprints(SEEDS, BLOCKS);
 

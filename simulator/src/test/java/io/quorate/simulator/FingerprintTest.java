@@ -33,7 +33,7 @@ class FingerprintTest {
             .map(Scenario::seed)
             .toList();
 
-    private static final String OTHER_JAVA = "QUORATE_OTHER_JAVA_HOME";
+    private static final String OTHER_JAVA = "OTHER_JAVA_HOME";
     private static final List<String> EXPECTED = Fingerprints.of(SEEDS);
 
     @Test

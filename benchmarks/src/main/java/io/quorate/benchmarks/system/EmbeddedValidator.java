@@ -2,6 +2,7 @@ package io.quorate.benchmarks.system;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.NodeConfig;
@@ -32,7 +33,7 @@ record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> cons
     static EmbeddedValidator start(ValidatorHome home, boolean servesRpc) throws IOException {
         NodeConfig config = NodeConfig.of(Settings.of(Optional.of(home.settings()), Map.of(), Map.of()), Map.of());
         List<Runnable> consensusStarts = new CopyOnWriteArrayList<>();
-        Node node = Node.start(config, () -> NodeKeys.load(config, Map.of()), consensusStarts::add);
+        Node node = Node.start(config, () -> NodeKeys.load(config, Map.of(), ScryptCost.DEFAULT), consensusStarts::add);
         try {
             return new EmbeddedValidator(
                     node, servesRpc ? Optional.of(serve(node, config)) : Optional.empty(), consensusStarts);

@@ -10,6 +10,7 @@ import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.Passphrase;
+import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
@@ -58,6 +59,7 @@ public final class TestnetCommand implements Callable<Integer> {
     private static final int PASSPHRASE_BYTES = 24;
 
     private final Terminal terminal;
+    private final ScryptCost keyCost;
     private final SecureRandom random = new SecureRandom();
 
     @Option(
@@ -79,8 +81,9 @@ public final class TestnetCommand implements Callable<Integer> {
     @Mixin
     private final NewChainOptions chain = new NewChainOptions();
 
-    public TestnetCommand(Terminal terminal) {
+    public TestnetCommand(Terminal terminal, ScryptCost keyCost) {
         this.terminal = terminal;
+        this.keyCost = keyCost;
     }
 
     private record Machine(MemberFile file, Endpoint endpoint, KeyEntry owner, NodeKeySet keys) {
@@ -166,7 +169,8 @@ public final class TestnetCommand implements Callable<Integer> {
                 Files.createFile(passphraseFile, permissions("rw-------")),
                 (text + "\n").getBytes(StandardCharsets.US_ASCII));
         try (KeystorePassphrase passphrase = new KeystorePassphrase(Optional.of(Passphrase.of(text.toCharArray())))) {
-            keys.forEach(key -> Keystore.open(keystore).store(key.purpose().id(), key, passphrase.passphrase()));
+            keys.forEach(
+                    key -> Keystore.open(keystore, keyCost).store(key.purpose().id(), key, passphrase.passphrase()));
         }
     }
 

@@ -8,7 +8,6 @@ import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.options.OperatorKeyOptions;
 import io.quorate.cli.options.SchemeOption;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyDescription;
@@ -16,6 +15,7 @@ import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -56,9 +56,11 @@ public final class KeyCommand {
 
     // Not a record: picocli calls toString, which takes 30 ms to bootstrap for a record.
     private final Terminal terminal;
+    private final ScryptCost keyCost;
 
-    public KeyCommand(Terminal terminal) {
+    public KeyCommand(Terminal terminal, ScryptCost keyCost) {
         this.terminal = terminal;
+        this.keyCost = keyCost;
     }
 
     /**
@@ -163,7 +165,8 @@ public final class KeyCommand {
     private int store(KeystoreOptions keystore, String name, KeyEntry entry, boolean json) {
         BasePathOption.checkFormat(keystore.basePath);
         try (KeystorePassphrase keystorePassphrase = keystore.passphrase(terminal, true)) {
-            keystore.keystore().store(name, entry, keystorePassphrase.passphrase());
+            Keystore.open(NodeKeys.directory(keystore.basePath), keyCost)
+                    .store(name, entry, keystorePassphrase.passphrase());
         }
         show(name, entry.purpose(), entry.publicKey(), keystore.keystore().path(name), json);
         return 0;
@@ -171,7 +174,8 @@ public final class KeyCommand {
 
     private void show(String name, KeyPurpose purpose, PublicKey key, Path file, boolean json) {
         if (json) {
-            terminal.print(CliJson.pretty(describe(name, purpose, key).put("file", file.toString())));
+            terminal.print(
+                    describe(name, purpose, key).put("file", file.toString()).toPrettyString());
         } else {
             terminal.print(purpose.id() + " key " + name + ": " + onChain(purpose, key));
             if (purpose == KeyPurpose.NODE) {
@@ -228,7 +232,7 @@ public final class KeyCommand {
             }
         }
         if (json) {
-            terminal.print(CliJson.pretty(all));
+            terminal.print(all.toPrettyString());
         } else if (all.isEmpty()) {
             terminal.print("no keys in " + directory);
         }
@@ -275,7 +279,7 @@ public final class KeyCommand {
                             .orElseGet(SignatureSchemes.ed25519()::id));
         }
         if (json) {
-            terminal.print(CliJson.pretty(shown));
+            terminal.print(shown.toPrettyString());
         } else {
             shown.properties()
                     .forEach(field -> terminal.printf(

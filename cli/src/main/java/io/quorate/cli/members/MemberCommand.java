@@ -13,6 +13,7 @@ import io.quorate.cli.options.KeyProofFile;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.OperatorException;
@@ -47,15 +48,17 @@ public final class MemberCommand {
     private static final String PROOF_HELP = "A file from quorate member prove-key.";
 
     private final Terminal terminal;
+    private final ScryptCost keyCost;
 
-    public MemberCommand(Terminal terminal) {
+    public MemberCommand(Terminal terminal, ScryptCost keyCost) {
         this.terminal = terminal;
+        this.keyCost = keyCost;
     }
 
     /** The command with all its subcommands. */
     public CommandSpec specification() {
         return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("new", new CommandLine(new NewMemberCommand(terminal)))
+                .addSubcommand("new", new CommandLine(new NewMemberCommand(terminal, keyCost)))
                 .addSubcommand("show", new CommandLine(new ShowMemberCommand(terminal)))
                 .addSubcommand("prove-key", new CommandLine(new ProveKeyCommand(terminal)))
                 .addSubcommand("sign", new CommandLine(new SignCommand(terminal)));

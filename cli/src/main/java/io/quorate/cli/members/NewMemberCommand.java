@@ -15,6 +15,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.p2p.identity.Multiaddr;
@@ -50,6 +51,7 @@ public final class NewMemberCommand implements Callable<Integer> {
     private static final String EXTENSION = ".json";
 
     private final Terminal terminal;
+    private final ScryptCost keyCost;
 
     @Option(names = "--name", required = true, paramLabel = "NAME", description = "The member's permanent name.")
     private String name = "";
@@ -95,8 +97,9 @@ public final class NewMemberCommand implements Callable<Integer> {
     @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
     private Path out = Path.of("");
 
-    public NewMemberCommand(Terminal terminal) {
+    public NewMemberCommand(Terminal terminal, ScryptCost keyCost) {
         this.terminal = terminal;
+        this.keyCost = keyCost;
     }
 
     @Override
@@ -169,9 +172,9 @@ public final class NewMemberCommand implements Callable<Integer> {
         return KeystorePassphrase.obtain(withoutPassphrase, file, terminal, isNew);
     }
 
-    private static KeyEntry key(
+    private KeyEntry key(
             Path directory, String name, KeyPurpose purpose, SignatureScheme scheme, KeystorePassphrase passphrase) {
-        KeyEntry key = Keystore.open(directory).loadOrGenerate(name, purpose, scheme, passphrase.passphrase());
+        KeyEntry key = Keystore.open(directory, keyCost).loadOrGenerate(name, purpose, scheme, passphrase.passphrase());
         if (key.purpose() != purpose) {
             throw OperatorException.usage(directory.resolve(name + EXTENSION) + " holds a key for the purpose "
                     + key.purpose().id() + ", not " + purpose.id() + ": each role needs a key of its own");

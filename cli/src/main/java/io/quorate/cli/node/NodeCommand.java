@@ -2,6 +2,7 @@ package io.quorate.cli.node;
 
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
@@ -42,6 +43,7 @@ public final class NodeCommand implements Callable<Integer> {
     private static final String DEVELOPMENT_KEY = "development-key";
 
     private final Terminal terminal;
+    private final ScryptCost keyCost;
     private final NodeRunner runner;
     private final CommandSpec specification;
 
@@ -60,8 +62,9 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(names = "--exit-with-parent", hidden = true, description = "Stop when standard input ends.")
     private boolean exitWithParent;
 
-    public NodeCommand(Terminal terminal, NodeRunner runner) {
+    public NodeCommand(Terminal terminal, NodeRunner runner, ScryptCost keyCost) {
         this.terminal = terminal;
+        this.keyCost = keyCost;
         this.runner = runner;
         this.specification = CommandSpec.forAnnotatedObject(this);
         for (DevelopmentKeys keys : DevelopmentKeys.values()) {
@@ -118,7 +121,7 @@ public final class NodeCommand implements Callable<Integer> {
             ParentWatch.start(terminal.in());
         }
         Logging.configure(node.log());
-        runner.run(node, KeySource.of(node, terminal.environment()), () -> reloadConfig(options));
+        runner.run(node, KeySource.of(node, terminal.environment(), keyCost), () -> reloadConfig(options));
         return 0;
     }
 
@@ -128,7 +131,8 @@ public final class NodeCommand implements Callable<Integer> {
         boolean understood = problems.isEmpty();
         Optional<NodeConfig> node = NodeConfig.draft(settings, terminal.environment(), problems);
         if (!problems.isEmpty() && understood && !printConfig) {
-            node.ifPresent(draft -> StartChecks.run(draft, KeySource.of(draft, terminal.environment()), problems));
+            node.ifPresent(
+                    draft -> StartChecks.run(draft, KeySource.of(draft, terminal.environment(), keyCost), problems));
         }
         problems.requireNone();
         return node.orElseThrow();

@@ -6,6 +6,7 @@ import io.quorate.cli.CommandResult;
 import io.quorate.cli.Main;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestKeyCost;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -55,7 +56,7 @@ final class Person {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 environment,
                 false);
-        return Main.run(words, terminal, (config, keys, reload) -> {});
+        return Main.run(words, terminal, (config, keys, reload) -> {}, TestKeyCost.CHEAP);
     }
 
     CommandResult run(String line, String input) {

@@ -11,6 +11,7 @@ import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.PeerIds;
+import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -68,7 +69,7 @@ class TestnetTest {
 
         for (int i = 0; i < 2; i++) {
             NodeConfig config = config(net().resolve("validator-" + (i + 1)));
-            NodeKeys keys = NodeKeys.load(config, Map.of());
+            NodeKeys keys = NodeKeys.load(config, Map.of(), TestKeyCost.CHEAP);
             Genesis.Member member = genesis.members().get(i);
 
             assertThat(config.genesis().chain()).isEqualTo(genesis.chain());
@@ -92,7 +93,7 @@ class TestnetTest {
             Path other = net().resolve("validator-" + (2 - i));
             assertThat(config.network().bootnodes())
                     .containsExactly("/dns4/validator-" + (2 - i) + "/tcp/30333/p2p/"
-                            + PeerIds.of(NodeKeys.load(config(other), Map.of())
+                            + PeerIds.of(NodeKeys.load(config(other), Map.of(), TestKeyCost.CHEAP)
                                     .keystore()
                                     .describe(KeyPurpose.NODE.id())
                                     .orElseThrow()

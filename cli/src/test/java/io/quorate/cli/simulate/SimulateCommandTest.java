@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.Main;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.cluster.TestKeyCost;
+import io.quorate.node.rpc.RpcHarness;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.cluster.RunObserver;
@@ -245,7 +246,7 @@ class SimulateCommandTest {
     }
 
     private static JsonNode json(String... words) throws IOException {
-        return CliJson.mapper().readTree(run(words).out());
+        return RpcHarness.JSON.readTree(run(words).out());
     }
 
     @Test
@@ -275,7 +276,8 @@ class SimulateCommandTest {
         assertThat(Main.run(
                         new String[] {"simulate", "--nodes", "4", "--rounds", "2", "--live"},
                         terminal,
-                        (config, keys, reloadConfig) -> {}))
+                        (config, keys, reloadConfig) -> {},
+                        TestKeyCost.CHEAP))
                 .isZero();
         assertThat(seen).anyMatch(text -> text.contains("Round 1") && !text.contains("Round 2"));
     }
@@ -355,7 +357,7 @@ class SimulateCommandTest {
     @Test
     void jsonDescribesTheRun() throws IOException {
         CommandResult commandResult = run("simulate", "--nodes", "4", "--faulty", "1", "--rounds", "4", "--json");
-        JsonNode report = CliJson.mapper().readTree(commandResult.out());
+        JsonNode report = RpcHarness.JSON.readTree(commandResult.out());
         assertThat(report.at("/configuration/quorum").asLong()).isEqualTo(3);
         assertThat(report.at("/rounds")).hasSize(4);
         // A round that the faulty node leads is skipped.

@@ -39,12 +39,17 @@ public final class Keystore {
 
     /** Opens a directory. Creates it, accessible to its owner only, if it does not exist. */
     public static Keystore open(Path directory) {
-        return open(directory, ScryptCost.ofNewFiles());
+        return open(directory, ScryptCost.DEFAULT);
     }
 
     /** Opens a directory that is created only with its first key, and so may lie on a read-only mount. */
     public static Keystore openLazily(Path directory) {
-        return new Keystore(directory, ScryptCost.ofNewFiles());
+        return openLazily(directory, ScryptCost.DEFAULT);
+    }
+
+    /** Like {@link #openLazily(Path)}, with this scrypt cost for new keys. An existing file states its own. */
+    public static Keystore openLazily(Path directory, ScryptCost cost) {
+        return new Keystore(directory, cost);
     }
 
     /** Opens a directory and uses this scrypt cost for the keys that are stored from now on. */
@@ -58,6 +63,11 @@ public final class Keystore {
                     "the keystore " + directory + " needs a file system with file modes: choose another directory", e);
         }
         return new Keystore(directory, cost);
+    }
+
+    /** The keystore in a subdirectory, with the same cost. The directory is created with its first key. */
+    public Keystore subdirectory(String name) {
+        return openLazily(directory.resolve(name), cost);
     }
 
     /**

@@ -12,12 +12,6 @@ public record ScryptCost(int n, int r, int p) {
     /** 64 MiB of memory, and several hundred milliseconds on one core. */
     public static final ScryptCost DEFAULT = new ScryptCost(1 << 16, 8, 2);
 
-    /**
-     * The system property with which tests avoid the cost of {@link #DEFAULT}. If it is {@code true}, new key files are
-     * encrypted so weakly that their passphrase protects nothing. No option, setting or variable of Quorate sets it.
-     */
-    private static final String INSECURE_PROPERTY = "quorate.test.insecureKeyEncryption";
-
     private static final int MAX_N = 1 << 18;
     private static final int MAX_N_OF_R_1 = 1 << 16;
     private static final int MAX_R = 16;
@@ -38,10 +32,5 @@ public record ScryptCost(int n, int r, int p) {
                 || (long) n * r * p > MAX_WORK) {
             throw new IllegalArgumentException("scrypt cost out of limits: n " + n + ", r " + r + ", p " + p);
         }
-    }
-
-    /** The cost of new key files. An existing file states its own. */
-    static ScryptCost ofNewFiles() {
-        return Boolean.getBoolean(INSECURE_PROPERTY) ? new ScryptCost(2, 1, 1) : DEFAULT;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.crypto.keystore.ScryptCost;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -9,12 +10,12 @@ public interface KeySource extends Supplier<NodeKeys> {
     /** Adds the problems that {@link #get} would meet, as far as they can be found without writing. */
     default void check(Problems problems) {}
 
-    /** The keys in the node's keystore, or the development keys that its settings name. */
-    static KeySource of(NodeConfig config, Map<String, String> environment) {
+    /** The keys in the node's keystore, or the development keys that its settings name. New keys are encrypted at this cost. */
+    static KeySource of(NodeConfig config, Map<String, String> environment, ScryptCost cost) {
         return new KeySource() {
             @Override
             public NodeKeys get() {
-                return NodeKeys.load(config, environment);
+                return NodeKeys.load(config, environment, cost);
             }
 
             @Override

@@ -11,6 +11,7 @@ import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.storage.rocks.RocksLimits;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -43,6 +44,7 @@ public record NodeConfig(
         Metrics metrics,
         LogConfig log,
         MemoryBudget memory,
+        RocksLimits storeLimits,
         int uplinkMegabits) {
     /** An Ed25519 key, or the address of a longer one. */
     private static final Pattern OWNER_ADDRESS = Pattern.compile("\\p{XDigit}{64}(\\p{XDigit}{4})?");
@@ -260,6 +262,7 @@ public record NodeConfig(
         LogConfig log = log(settings, problems);
         Optional<Storage> place =
                 genesis.flatMap(chain -> problems.attempt(() -> storage(settings, chain, identity, environment)));
+        MemoryBudget memory = settings.get(Setting.MEMORY);
         return place.map(storage -> new NodeConfig(
                 genesis.orElseThrow(),
                 settings.get(Setting.MODULE).stream().map(Path::of).toList(),
@@ -270,7 +273,8 @@ public record NodeConfig(
                 rpc,
                 metrics,
                 log,
-                settings.get(Setting.MEMORY),
+                memory,
+                RocksLimits.within(memory.store() - memory.restorer()),
                 settings.get(Setting.UPLINK)));
     }
 

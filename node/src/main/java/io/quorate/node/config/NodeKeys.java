@@ -5,6 +5,7 @@ import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.keystore.Passphrase;
+import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.types.Genesis;
@@ -41,20 +42,25 @@ public record NodeKeys(
      * Reads the keys from the keystore, or uses the development keys. Generates the node key and the operator key if
      * they are missing.
      *
+     * @param cost with which the node encrypts the keys that it generates
      * @throws OperatorException if the consensus key is missing, or a key does not fit the chain
      * @throws io.quorate.crypto.keystore.KeystoreException if one can't be read
      */
-    public static NodeKeys load(NodeConfig config, Map<String, String> environment) {
+    public static NodeKeys load(NodeConfig config, Map<String, String> environment, ScryptCost cost) {
         Optional<Passphrase> passphrase = passphrase(config, environment);
         Path basePath = config.storage().basePath();
-        Keystore keystore = Keystore.openLazily(directory(basePath));
+        Keystore keystore = Keystore.openLazily(directory(basePath), cost);
         SignatureScheme votes = Chains.votes(config.genesis());
         if (config.identity().development().isPresent()) {
             var keys = config.identity().development().get();
             Optional<KeyEntry> validator =
                     config.identity().validator() ? Optional.of(keys.consensus(votes)) : Optional.empty();
             return new NodeKeys(
-                    keys.node(), ConsensusKeyring.fixed(validator), keys.operator(votes), open(basePath), passphrase);
+                    keys.node(),
+                    ConsensusKeyring.fixed(validator),
+                    keys.operator(votes),
+                    open(basePath, cost),
+                    passphrase);
         }
         Optional<KeyEntry> storedNode = load(keystore, KeyPurpose.NODE, passphrase);
         ConsensusKeyring consensus = ConsensusKeyring.fixed(Optional.empty());
@@ -71,7 +77,7 @@ public record NodeKeys(
             consensus = ConsensusKeyring.open(keystore, passphrase, key, votes);
         }
         // Keys are generated only when all stored ones are accepted.
-        KeyEntry operator = open(basePath)
+        KeyEntry operator = open(basePath, cost)
                 .loadOrGenerate(KeyPurpose.OPERATOR.id(), KeyPurpose.OPERATOR, votes.newest(), passphrase);
         if (operator.scheme() != SignatureSchemes.ed25519() && !votes.members().contains(operator.scheme())) {
             throw OperatorException.failure(
@@ -148,9 +154,9 @@ public record NodeKeys(
     }
 
     /** The keystore is the first thing that a node writes, so an unwritable base path is reported here. */
-    private static Keystore open(Path basePath) {
+    private static Keystore open(Path basePath, ScryptCost cost) {
         try {
-            return Keystore.open(directory(basePath));
+            return Keystore.open(directory(basePath), cost);
         } catch (KeystoreException e) {
             if (e.getCause() instanceof IOException cause) {
                 throw OperatorException.failure(

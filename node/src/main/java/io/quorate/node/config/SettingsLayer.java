@@ -36,13 +36,8 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     private static final String CLIENT_PREFIX = "QUORATE_CLIENT_";
 
     /** Environment variables with our prefix that are not settings. */
-    private static final Set<String> RESERVED = Set.of(
-            "QUORATE_PASSPHRASE",
-            "QUORATE_RPC_TOKEN",
-            "QUORATE_PROFILE",
-            "QUORATE_JAVA_OPTS",
-            "QUORATE_CONFIG",
-            "QUORATE_OTHER_JAVA_HOME");
+    private static final Set<String> RESERVED =
+            Set.of("QUORATE_PASSPHRASE", "QUORATE_RPC_TOKEN", "QUORATE_PROFILE", "QUORATE_JAVA_OPTS", "QUORATE_CONFIG");
 
     /** What Kubernetes sets in every pod for a Service whose name begins with quorate. */
     private static final Pattern SERVICE_LINK =

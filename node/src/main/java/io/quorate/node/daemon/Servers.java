@@ -11,7 +11,6 @@ import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.Problems;
 import io.quorate.node.config.TokenFile;
@@ -77,7 +76,7 @@ public final class Servers implements AutoCloseable {
             RpcConfig settings = settings(config.rpc(), config.memory()).withAccess(access.rules());
             // Before the port answers, so that a waiting command never meets the new node with the old token.
             access.publishOperatorToken(settings.bind().getPort());
-            RpcServer rpc = rpc(settings, node, config);
+            RpcServer rpc = rpc(settings, node);
             opened.push(rpc);
             if (settings.bind().getPort() == 0) {
                 access.publishOperatorToken(rpc.address().getPort());
@@ -120,10 +119,9 @@ public final class Servers implements AutoCloseable {
                 .withHttp(HttpLimits.DEFAULT.within(memory).withConnections(OpenFiles.connections(rpc.connections())));
     }
 
-    private static RpcServer rpc(RpcConfig settings, Node node, NodeConfig config) {
+    private static RpcServer rpc(RpcConfig settings, Node node) {
         try {
-            Keystore instances = Keystore.openLazily(
-                    NodeKeys.directory(config.storage().basePath()).resolve("instances"));
+            Keystore instances = node.keys().keystore().subdirectory("instances");
             InstanceKeys instanceKeys = new InstanceKeys(
                     instances,
                     node.keys().passphrase(),

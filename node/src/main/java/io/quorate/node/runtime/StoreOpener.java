@@ -15,7 +15,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
-import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StagingDirectory;
 import io.quorate.storage.tree.TreeDamageException;
 import java.util.Optional;
@@ -47,11 +46,7 @@ final class StoreOpener implements AutoCloseable {
     }
 
     private Optional<RocksBlockStore> read() {
-        return RocksBlockStore.findReadOnly(base, genesis.chain(), limits());
-    }
-
-    private RocksLimits limits() {
-        return RocksLimits.within(config.memory().store() - config.memory().restorer());
+        return RocksBlockStore.findReadOnly(base, genesis.chain(), config.storeLimits());
     }
 
     void check() {
@@ -99,7 +94,7 @@ final class StoreOpener implements AutoCloseable {
         Optional<RocksBlockStore> checked = stored;
         stored = Optional.empty();
         checked.flatMap(RocksBlockStore::treeDamage).ifPresent(StoreOpener::logRebuild);
-        RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), limits(), checked);
+        RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), config.storeLimits(), checked);
         store.onTreeRebuild(StoreOpener::logRebuild);
         return store;
     }

@@ -35,7 +35,7 @@ public final class ClusterNode implements AutoCloseable {
     /** Starts a node. Tests call this directly only for a node whose files or configuration a cluster cannot describe. */
     public ClusterNode(NodeConfig config) {
         this.name = config.identity().name();
-        this.servers = Servers.start(config, KeySource.of(config, Map.of()));
+        this.servers = Servers.start(config, KeySource.of(config, Map.of(), TestKeyCost.CHEAP));
         this.node = servers.node();
     }
 

@@ -237,7 +237,7 @@ public final class InProcessCluster implements AutoCloseable {
     }
 
     private void store(String node, KeyEntry... keys) {
-        Keystore keystore = Keystore.open(NodeKeys.directory(basePath(node)));
+        Keystore keystore = Keystore.open(NodeKeys.directory(basePath(node)), TestKeyCost.CHEAP);
         Optional<Passphrase> passphrase =
                 genesis.development() ? Optional.empty() : Optional.of(Passphrase.of(PASSPHRASE.toCharArray()));
         for (KeyEntry key : keys) {

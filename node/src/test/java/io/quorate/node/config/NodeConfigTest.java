@@ -8,6 +8,7 @@ import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.http.TlsPaths;
+import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class NodeConfigTest {
         for (Genesis.Member founder : Chains.load(chain).members()) {
             NodeConfig config = config(
                     Map.of("chain", chain, "development-key", founder.name(), "base-path", directory.toString()));
-            NodeKeys keys = NodeKeys.load(config, Map.of());
+            NodeKeys keys = NodeKeys.load(config, Map.of(), TestKeyCost.CHEAP);
             MemberFile file = MemberFiles.of(founder).orElseThrow();
 
             assertThat(MemberFiles.keys(file, Role.NODE))
@@ -83,7 +84,10 @@ class NodeConfigTest {
 
         NodeConfig example = NodeConfig.of(settings, Map.of());
 
-        assertThat(NodeKeys.load(example, Map.of()).consensus().held()).hasSize(1);
+        assertThat(NodeKeys.load(example, Map.of(), TestKeyCost.CHEAP)
+                        .consensus()
+                        .held())
+                .hasSize(1);
     }
 
     @Test
@@ -151,9 +155,9 @@ class NodeConfigTest {
                 "base-path",
                 directory.resolve("p").toString()));
 
-        assertThatThrownBy(() -> NodeKeys.load(node, Map.of()))
+        assertThatThrownBy(() -> NodeKeys.load(node, Map.of(), TestKeyCost.CHEAP))
                 .hasMessageContaining("the keystore needs a passphrase on chain production");
-        assertThat(NodeKeys.load(node, Map.of("QUORATE_PASSPHRASE", "correct horse"))
+        assertThat(NodeKeys.load(node, Map.of("QUORATE_PASSPHRASE", "correct horse"), TestKeyCost.CHEAP)
                         .passphrase())
                 .isPresent();
     }
@@ -287,8 +291,8 @@ class NodeConfigTest {
         NodeConfig follower = config(
                 Map.of("chain", "local", "base-path", directory.resolve("f").toString()));
 
-        NodeKeys first = NodeKeys.load(follower, Map.of());
-        NodeKeys again = NodeKeys.load(follower, Map.of());
+        NodeKeys first = NodeKeys.load(follower, Map.of(), TestKeyCost.CHEAP);
+        NodeKeys again = NodeKeys.load(follower, Map.of(), TestKeyCost.CHEAP);
 
         assertThat(again.node()).isEqualTo(first.node());
         assertThat(first.consensus().held()).isEmpty();
@@ -299,7 +303,7 @@ class NodeConfigTest {
                 "true",
                 "base-path",
                 directory.resolve("f").toString()));
-        assertThatThrownBy(() -> NodeKeys.load(validator, Map.of()))
+        assertThatThrownBy(() -> NodeKeys.load(validator, Map.of(), TestKeyCost.CHEAP))
                 .hasMessageContaining("there is no consensus key in ")
                 .hasMessageContaining("quorate key generate --purpose consensus");
     }

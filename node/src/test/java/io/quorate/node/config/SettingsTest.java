@@ -118,8 +118,7 @@ class SettingsTest {
         Map<String, String> environment = Map.of(
                 "PATH", "/bin",
                 "QUORATE_PASSPHRASE", "x",
-                "QUORATE_JAVA_OPTS", "-Xmx1g",
-                "QUORATE_OTHER_JAVA_HOME", "/usr/lib/jvm/java-21");
+                "QUORATE_JAVA_OPTS", "-Xmx1g");
 
         assertThat(settings(Optional.empty(), environment, Map.of()).get(Setting.PORT))
                 .isEqualTo(30333);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Settings;
@@ -183,8 +184,8 @@ class RefusedStartTest {
     private void assertRefused(Map<String, String> settings, String... reasons) throws IOException {
         NodeConfig config = config(settings);
         List<String> before = data();
-        assertThatThrownBy(() ->
-                        Servers.start(config, KeySource.of(config, Map.of())).close())
+        assertThatThrownBy(() -> Servers.start(config, KeySource.of(config, Map.of(), TestKeyCost.CHEAP))
+                        .close())
                 .hasMessageContainingAll(reasons);
         assertThat(data()).containsExactlyElementsOf(before);
     }

@@ -7,6 +7,7 @@ import io.quorate.api.module.LoadedChain;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.BuiltInQueries;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.daemon.Daemon;
@@ -199,7 +200,7 @@ class SnapshotSyncTest {
         Height halt = cluster.write("alice", "last").height().plus(3);
         NodeConfig config = cluster.config("dave", Map.of("pruning", "1000", "halt-height", halt.toString()));
 
-        Daemon.run(config, () -> NodeKeys.load(config, Map.of()), () -> config);
+        Daemon.run(config, () -> NodeKeys.load(config, Map.of(), TestKeyCost.CHEAP), () -> config);
 
         cluster.awaitHeight(halt);
         try (StoppedNode dave = StoppedNode.open(LoadedChain.of(cluster.genesis()), cluster.basePath("dave"))) {

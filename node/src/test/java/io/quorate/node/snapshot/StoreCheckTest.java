@@ -88,6 +88,7 @@ class StoreCheckTest {
                 usual.metrics(),
                 usual.log(),
                 usual.memory(),
+                usual.storeLimits(),
                 NodeSize.DEFAULT_UPLINK_MEGABITS);
         try (ClusterNode node = new ClusterNode(config)) {
             for (int i = 0; i < TRANSACTIONS; i++) {

@@ -63,10 +63,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private static final byte[] RECLAIMED = "reclaimed".getBytes(StandardCharsets.US_ASCII);
     public static final byte[] ORIGIN = "origin".getBytes(StandardCharsets.US_ASCII);
 
-    /** For tests of whole nodes, which need frequent checkpoints: it lowers {@link RocksLimits#checkpointBytes}. */
-    private static final long MAX_CHECKPOINT_BYTES =
-            Math.max(1, Long.getLong("quorate.stateBufferKiB", Integer.MAX_VALUE)) << 10;
-
     /** The columns with one entry for each block, by its height. */
     private static final List<Column> BY_HEIGHT =
             List.of(Column.BLOCKS, Column.RESULTS, Column.EVENTS, Column.CERTIFICATES);
@@ -168,7 +164,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
                     database,
                     header.map(BlockHeader::height).orElse(Height.ZERO),
                     header.map(BlockHeader::stateRoot).orElse(Hash.ZERO),
-                    Math.min(limits.checkpointBytes(), MAX_CHECKPOINT_BYTES));
+                    limits.checkpointBytes());
         } catch (IllegalArgumentException e) {
             throw database.damaged("its newest state: " + e.getMessage());
         }

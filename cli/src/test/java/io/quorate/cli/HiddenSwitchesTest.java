@@ -1,0 +1,70 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Production code reads no switch that exists for tests, because one that is set by accident changes a node silently. A test
+ * passes its value as a parameter instead. These rules read the sources, since ArchUnit does not see the arguments of a call.
+ */
+class HiddenSwitchesTest {
+    @Test
+    void onlySystemPropertiesOfJavaAreRead() throws IOException {
+        assertThat(
+                        find(
+                                "\\b(System(\\.|::)getPropert|Boolean(\\.|::)getBoolean|Integer(\\.|::)getInteger|Long(\\.|::)getLong)[^,;\\n]*?[,;\\n)]"))
+                .filteredOn(use -> !use.matches("\\w+: System.getProperty\\(\"(java|os|sun|user)\\..*"))
+                // It sets a property of JNA.
+                .containsExactly("ReloadSignal: System.getProperties()");
+    }
+
+    @Test
+    void theEnvironmentIsReadOnlyInKnownPlaces() throws IOException {
+        assertThat(find("\\bgetenv(\\([^)]*\\))?"))
+                .containsOnly(
+                        "CredentialOptions: getenv()",
+                        "Main: getenv(\"HOME\")",
+                        "MemoryOptions: getenv()",
+                        "Terminal: getenv()",
+                        "TokenFile: getenv(\"XDG_STATE_HOME\")");
+    }
+
+    @Test
+    void onlyTheKeystoreConstructsAScryptCost() throws IOException {
+        assertThat(find("new ScryptCost")).containsOnly("ScryptCost: new ScryptCost", "KeyFileFormat: new ScryptCost");
+    }
+
+    /** Each match in the main sources of all modules, outside Javadoc, after the name of its class. */
+    private static List<String> find(String regex) throws IOException {
+        Pattern pattern = Pattern.compile(regex);
+        List<String> found = new ArrayList<>();
+        for (Path file : sources()) {
+            String name = file.getFileName().toString().replace(".java", "");
+            String code = Files.readString(file).replaceAll("(?m)^ *\\* .*", "");
+            pattern.matcher(code).results().forEach(match -> found.add(name + ": " + match.group()));
+        }
+        return found;
+    }
+
+    private static List<Path> sources() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        try (DirectoryStream<Path> modules =
+                Files.newDirectoryStream(Path.of(".."), module -> Files.isDirectory(module.resolve("src/main/java")))) {
+            for (Path module : modules) {
+                try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
+                    files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+                }
+            }
+        }
+        return sources;
+    }
+}

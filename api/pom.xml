@@ -7,7 +7,7 @@
     <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>api</artifactId>
-  <description>What node, client and commands share: the genesis file, RPC records, receipts as JSON</description>
+  <description>What node, client and commands share: the genesis file, RPC records and JSON</description>
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -55,13 +55,13 @@ jobs:
           QUORATE_RPC_TOKEN: ${{ secrets.QUORATE_RPC_TOKEN }}
         run: |
           quorate gate "$TOPIC" --policy .quorate/policy.json --chain .quorate/genesis.json \
-            --file app.tar.gz --timeout 5h --receipt approval.json
+            --file app.tar.gz --timeout 5h --receipt approval.receipt
       - uses: actions/upload-artifact@v4
         with:
           name: release
           path: |
             app.tar.gz
-            approval.json
+            approval.receipt
 
   # This job has no token and calls no node. It takes the policy from the default branch, and not from the tag.
   deploy:
@@ -84,7 +84,7 @@ jobs:
           path: release
       - name: Verify the approval
         run: |
-          quorate verify release/approval.json --policy .quorate/policy.json --chain .quorate/genesis.json \
+          quorate verify release/approval.receipt --policy .quorate/policy.json --chain .quorate/genesis.json \
             --decision "$TOPIC" --file release/app.tar.gz --max-age 1h
       # Put your own deployment here.
       - name: Deploy

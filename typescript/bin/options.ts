@@ -41,7 +41,7 @@ if the policy is met.
   -h, --help                  Print this help.
 
 Example:
-  node quorate-verify.mjs receipt.json --chain genesis.json --policy policy.json \\
+  node quorate-verify.mjs decision.receipt --chain genesis.json --policy policy.json \\
       --decision acme/release-7 --file app.tar.gz`;
 
 /** What the command line asks for, with the contents of the files that it names. */
@@ -98,7 +98,7 @@ export async function readOptions(args: string[]): Promise<Options | undefined> 
   }
   const genesis = await explained(`--chain ${chain}`, async () => parseGenesis(await read(chain, 8 * MIB)));
   const pin = trusted === undefined ? undefined : await explained("--trusted", () => parsePin(trusted));
-  const receipt = await explained(positionals[0]!, () => read(positionals[0]!, 16 * MIB));
+  const receipt = await explained(positionals[0]!, () => read(positionals[0]!, 10 * MIB));
   const options = { genesis, receipt, pin, json: given.json ?? false };
   if (policyFile === undefined || topic === undefined) return options;
 

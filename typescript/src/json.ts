@@ -10,7 +10,7 @@ export type Json = null | boolean | number | bigint | string | Json[] | JsonObje
 export type JsonObject = { [member: string]: Json | undefined };
 
 const MAX_DEPTH = 128;
-/** Bounds the memory that hostile input takes (receipts.md, The JSON form). */
+/** Bounds the memory that hostile input takes. */
 const MAX_TOKENS = 2 ** 20;
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 

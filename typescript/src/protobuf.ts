@@ -14,7 +14,7 @@ import { requireBytes, requireText, requireType } from "./arguments.js";
 import { equal } from "./bytes.js";
 import { wellFormed } from "./errors.js";
 
-/** receipts.md, The binary form. */
+/** receipts.md, Encoding. */
 const MAX_ITEMS = 400_000;
 /** receipts.md, Entries. */
 const MAX_DEPTH = 100;

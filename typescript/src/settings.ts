@@ -6,16 +6,19 @@ import {
   fromJsonString,
   ScalarType,
   toBinary,
+  type DescField,
   type DescMessage,
 } from "@bufbuild/protobuf";
 import { isReflectMessage, reflect, type ReflectMessage } from "@bufbuild/protobuf/reflect";
-import { FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
+import { base64Encode } from "@bufbuild/protobuf/wire";
+import { BytesValueSchema, FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 import { fromHex } from "./bytes.js";
 import { wellFormed } from "./errors.js";
 import { SchemaSchema } from "./gen/quorate/chain_pb.js";
 import { SettingsSchema as KvSettings } from "./gen/quorate/kv_pb.js";
 import { SettingsSchema as QuorumSettings } from "./gen/quorate/quorum_pb.js";
 import type { Json } from "./json.js";
+import { anyCaseHex } from "./shape.js";
 
 const GIB = 1n << 30n;
 const WEEK_MILLIS = 604_800_000n;
@@ -48,11 +51,33 @@ function defaultsOf(schemaHex: string): ReflectMessage {
 
 /** Protobuf's JSON mapping takes large integers as strings. */
 function fromExactJson(type: DescMessage, json: Json): ReflectMessage {
-  const text = JSON.stringify(json, (_, value: Json) => {
+  const text = JSON.stringify(withBase64(type, json), (_, value: Json) => {
     if (typeof value !== "bigint") return value;
     return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
   });
   return reflect(type, fromJsonString(type, text));
+}
+
+/** Bytes are given in hex (encodings.md, JSON), but Protobuf's library reads only Base64. */
+function withBase64(type: DescMessage, json: Json): Json {
+  if (type.typeName === BytesValueSchema.typeName) return itemWithBase64(BytesValueSchema.field.value, json);
+  return mapMembers(json, (name, value) => {
+    const field = type.fields.filter((field) => field.jsonName === name || field.name === name).at(-1);
+    if (!field) return value;
+    if (field.fieldKind === "map") return mapMembers(value, (_, item) => itemWithBase64(field, item));
+    return Array.isArray(value) ? value.map((item) => itemWithBase64(field, item)) : itemWithBase64(field, value);
+  });
+}
+
+function itemWithBase64(field: DescField, json: Json): Json {
+  if (json === null) return json;
+  if (field.message) return withBase64(field.message, json);
+  return field.scalar === ScalarType.BYTES ? base64Encode(fromHex(anyCaseHex(json, field.jsonName))) : json;
+}
+
+function mapMembers(json: Json, change: (name: string, value: Json) => Json): Json {
+  if (json === null || typeof json !== "object" || Array.isArray(json)) return json;
+  return Object.fromEntries(Object.entries(json).map(([name, value]) => [name, change(name, value!)]));
 }
 
 function sortMaps(value: unknown): void {

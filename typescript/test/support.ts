@@ -27,7 +27,6 @@ export interface Case extends Verdict {
   name: string;
   genesis: string;
   receiptHex?: string;
-  receiptText?: string;
   pin?: string;
   policy?: string;
   topic?: string;
@@ -63,7 +62,7 @@ export function genesisNamed(name: string): Genesis {
 }
 
 export function receiptOf(given: Case) {
-  return given.receiptText ?? fromHex(given.receiptHex!);
+  return fromHex(given.receiptHex!);
 }
 
 export function summary({ verdict, check, block, pending, votes }: Verdict): string {

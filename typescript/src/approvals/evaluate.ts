@@ -1,6 +1,6 @@
 // approvals.md, Evaluation. The order of the checks is part of the specification.
 import { requireBytes, requireText } from "../arguments.js";
-import { equal, toHex, type Content } from "../bytes.js";
+import { equal, toHex } from "../bytes.js";
 import type { Header } from "../consensus.js";
 import { FormatError, QuorateError } from "../errors.js";
 import { Status } from "../gen/quorate/quorum_pb.js";
@@ -66,7 +66,7 @@ export class PolicyUnmetError extends QuorateError {
  * verifies their signatures itself, and needs no node.
  * @throws `ReceiptRefusedError` if the receipt proves nothing, {@link PolicyUnmetError} if it proves no approval
  */
-export function requireApproval(policy: Policy, receipt: Content, expected: Expectation): Approval {
+export function requireApproval(policy: Policy, receipt: Uint8Array, expected: Expectation): Approval {
   const { topic, value = "approve", subjects = [], maxAgeMillis, nowMillis = BigInt(Date.now()) } = expected;
   requireText("the topic", topic);
   requireText("the value", value);

@@ -1,7 +1,7 @@
 // A node can send a valid receipt of something else, so each of these functions takes the caller's question.
 import { fromBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
 import { requireBigInt, requireId, requireText } from "../arguments.js";
-import { equal, fromHex, type Content } from "../bytes.js";
+import { equal, fromHex } from "../bytes.js";
 import { check } from "../errors.js";
 import { OperationResultSchema, type OperationResult } from "../gen/quorate/chain_pb.js";
 import { EntrySchema, type Entry } from "../gen/quorate/kv_pb.js";
@@ -26,7 +26,7 @@ const OTHER_CLAIM = "it proves something else: check that you use the full name 
  */
 export function verifyEntry<D extends DescMessage>(
   genesis: Genesis,
-  receipt: Content,
+  receipt: Uint8Array,
   { table, key, schema }: { table: string; key: string; schema: D },
   pin?: Pin,
 ): Proven<{ entry?: MessageShape<D> }> {
@@ -44,7 +44,7 @@ export function verifyEntry<D extends DescMessage>(
  * Proves a key of the key-value store. Without `entry`, its absence is proven.
  * @throws `ReceiptRefusedError`
  */
-export function verifyKey(genesis: Genesis, receipt: Content, key: string, pin?: Pin): Proven<{ entry?: Entry }> {
+export function verifyKey(genesis: Genesis, receipt: Uint8Array, key: string, pin?: Pin): Proven<{ entry?: Entry }> {
   return verifyEntry(genesis, receipt, { table: "kv/values", key, schema: EntrySchema }, pin);
 }
 
@@ -54,7 +54,7 @@ export function verifyKey(genesis: Genesis, receipt: Content, key: string, pin?:
  */
 export function verifyDecision(
   genesis: Genesis,
-  receipt: Content,
+  receipt: Uint8Array,
   topic: string,
   pin?: Pin,
 ): Proven<{ decision?: DecisionFacts }> {
@@ -72,7 +72,7 @@ export function verifyDecision(
  */
 export function verifyTransaction(
   genesis: Genesis,
-  receipt: Content,
+  receipt: Uint8Array,
   transaction: { id: string; expiryMillis?: bigint },
   pin?: Pin,
 ): Proven<Outcome> {

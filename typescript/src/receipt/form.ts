@@ -1,12 +1,11 @@
-// receipts.md, The binary form.
+// receipts.md, Encoding.
 import { requireBytes } from "../arguments.js";
-import { bytesOf, equal, hash, MIB, toHex, ZERO_HASH, type Content } from "../bytes.js";
+import { bytesOf, equal, hash, MIB, toHex, ZERO_HASH } from "../bytes.js";
 import { decodeHeader, totalPower, VoteKind, type Header, type Subject, type Validator } from "../consensus.js";
 import { messageOf, ReceiptRefusedError, wellFormed } from "../errors.js";
 import { TransactionResultSchema, type TransactionResult } from "../gen/quorate/transaction_pb.js";
 import * as wire from "../gen/quorate/wire_pb.js";
 import { decodeCanonical, encode } from "../protobuf.js";
-import { jsonToBinary } from "./json-form.js";
 import type { StateProof } from "./merkle.js";
 
 export interface Checkpoint {
@@ -38,16 +37,12 @@ export interface Receipt {
 
 const MAX_LONG = 2n ** 63n - 1n;
 const MAX_GAPS = 16_384;
-const WHITE_SPACE = bytesOf(" \t\r\n");
 
-export function readReceipt(content: Content): Receipt {
-  // A string is the JSON form. The binary form in hex would be refused as if the node had sent nonsense.
-  if (typeof content === "string" && /^(0x)?[0-9a-f]{2,}$/i.test(content.trim())) requireBytes("the receipt", content);
-  const bytes = bytesOf(content);
-  const isJson = bytes.find((byte) => !WHITE_SPACE.includes(byte)) === "{".charCodeAt(0);
+export function readReceipt(bytes: Uint8Array): Receipt {
+  requireBytes("the receipt", bytes);
   try {
     // Decoded fields are views of the input. The copy keeps the caller from changing what was proven.
-    return readBinary(isJson ? jsonToBinary(content) : new Uint8Array(bytes));
+    return decodeReceipt(new Uint8Array(bytes));
   } catch (error) {
     throw new ReceiptRefusedError("form", messageOf(error));
   }
@@ -61,7 +56,7 @@ function checkHashes(hashes: Uint8Array[]): void {
   for (const { length } of hashes) wellFormed(length === 32, "a hash must have 32 bytes");
 }
 
-function readBinary(bytes: Uint8Array): Receipt {
+function decodeReceipt(bytes: Uint8Array): Receipt {
   within("the size", bytes.length, 1, 10 * MIB);
   const receipt = decodeCanonical(wire.ReceiptSchema, bytes);
   const claim = readClaim(receipt.claim);

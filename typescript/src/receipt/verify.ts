@@ -1,6 +1,6 @@
 // receipts.md, Verification. The order of the checks is part of the specification.
 import { requireBigInt, requireId, requireType } from "../arguments.js";
-import { toHex, type Content } from "../bytes.js";
+import { toHex } from "../bytes.js";
 import { isQuorum, validatorsHash, VoteKind, voteMessage, type Header, type Validator } from "../consensus.js";
 import { check, wellFormed } from "../errors.js";
 import { requireGenesis, type Genesis } from "../genesis.js";
@@ -33,11 +33,11 @@ function requirePin(pin: Pin): void {
 }
 
 /**
- * Verifies a JSON or binary receipt, **whatever it is about**. Prefer `verifyKey` and its siblings, which also check
+ * Verifies a receipt, **whatever it is about**. Prefer `verifyKey` and its siblings, which also check
  * that the claim is the one you asked for.
  * @throws `ReceiptRefusedError`, or `UnsupportedSchemeError` if the chain uses Falcon
  */
-export function verifyAnyReceipt(genesis: Genesis, receipt: Content, pin?: Pin): Proven<{ claim: Claim }> {
+export function verifyAnyReceipt(genesis: Genesis, receipt: Uint8Array, pin?: Pin): Proven<{ claim: Claim }> {
   requireGenesis(genesis);
   if (pin !== undefined) requirePin(pin);
   const schemes = genesis.schemes.map(schemeNamed);

@@ -1,7 +1,7 @@
 import { requireBytes } from "../arguments.js";
 import { toHex } from "../bytes.js";
 import { decodeHeader, type Header } from "../consensus.js";
-import { stringifyJson, type JsonObject } from "../json.js";
+import type { JsonObject } from "../json.js";
 import type { Pin } from "../receipt/verify.js";
 import { anyObject, bytes, map, openObject } from "../shape.js";
 import type { SignedTransaction } from "../transaction.js";
@@ -100,10 +100,10 @@ export class Client {
     return this.#status("tx.wait", { id, expiryMillis, timeoutMillis: waitMillis }, { waitMillis, signal });
   }
 
-  /** Fetches an unverified receipt, as the text of a JSON file. */
-  receipt(about: About, { pin, minHeight, consistency, signal }: ReceiptOptions = {}): Promise<string> {
+  /** Fetches an unverified receipt, as the content of a receipt file. */
+  receipt(about: About, { pin, minHeight, consistency, signal }: ReceiptOptions = {}): Promise<Uint8Array> {
     const params = { ...about, from: pin?.height, minHeight, consistency };
-    const result = map(anyObject, stringifyJson);
+    const result = map(openObject({ receipt: bytes }), ({ receipt }) => receipt);
     return withFailover(this.#nodes, { method: "chain.receipt", params, result, signal });
   }
 

@@ -10,7 +10,7 @@ export interface Endpoint {
   timeoutMillis: number;
 }
 
-/** The longest receipt, and room for its envelope. */
+/** The longest result that a node sends, and room for its envelope. */
 const MAX_ANSWER_BYTES = 17 * MIB;
 
 const failure = openObject({ error: optional(openObject({ code: int32, message: text, data: optional(anyObject) })) });

@@ -15,7 +15,8 @@ test("JSON is strict", () => {
 
 test("mistakes that plain JavaScript allows are explained", () => {
   assert.throws(() => kv.put({ key: "a", value: "text" as never }), /bytes as a Uint8Array/);
-  assert.throws(() => verifyAnyReceipt(genesisNamed("basic"), {} as never), /unparsed text/);
+  assert.throws(() => verifyAnyReceipt(genesisNamed("basic"), {} as never), /bytes as a Uint8Array/);
+  assert.throws(() => parseJson({} as never, Infinity), /unparsed text/);
   assert.throws(() => createSigner("Ed25519" as never, new Uint8Array(32)), /use ed25519/);
 });
 
@@ -24,9 +25,12 @@ test("__proto__ is an ordinary member", () => {
 });
 
 test("a receipt full of empty steps is refused before it fills the memory", () => {
-  for (const receipt of [Buffer.alloc(10 << 20, "1200", "hex"), `{"steps":[${"{},".repeat(5e6)}{}]}`]) {
-    assert.throws(() => verifyAnyReceipt(genesisNamed("basic"), receipt), { check: "form", message: /too many/ });
-  }
+  const receipt = Buffer.alloc(10 << 20, "1200", "hex");
+  assert.throws(() => verifyAnyReceipt(genesisNamed("basic"), receipt), { check: "form", message: /too many/ });
+});
+
+test("JSON full of empty objects is refused before it fills the memory", () => {
+  assert.throws(() => parseJson(`[${"{},".repeat(5e6)}{}]`, Infinity), /too many/);
 });
 
 test("a proof of possession covers the member, its owner and the role", async () => {

@@ -9,6 +9,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -194,10 +196,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAPackage("io.quorate.protocol.receipt..")
-                .or(named(
-                        "io.quorate.client.OfflineVerifier",
-                        "io.quorate.api.receipt.ReceiptJson",
-                        "io.quorate.client.Statement"))
+                .or(named("io.quorate.client.OfflineVerifier", "io.quorate.client.Statement"))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("java.net..", "java.nio.file..", "java.nio.channels..")
                         .or(named("java.lang.Thread", "java.time.Clock")))
@@ -353,6 +352,23 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("io.quorate.cli..")
                 .should()
                 .callMethod(System.class, "exit", int.class)
+                .check(CLASSES);
+    }
+
+    /** Jackson would write bytes in Base64 (encodings.md, JSON). Records go through Json, and messages through ProtoJson. */
+    @Test
+    void jacksonConvertsNeitherObjectsNorBytesToTrees() {
+        Set<String> binding = Set.of("valueToTree", "treeToValue", "convertValue", "putPOJO", "addPOJO", "binaryValue");
+        noClasses()
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "Jackson binds a value",
+                        access -> access.getTargetOwner().getPackageName().startsWith("com.fasterxml.jackson")
+                                && binding.contains(access.getName())))
+                .orShould()
+                .callMethod(ObjectNode.class, "put", String.class, byte[].class)
+                .orShould()
+                .callMethod(ArrayNode.class, "add", byte[].class)
                 .check(CLASSES);
     }
 

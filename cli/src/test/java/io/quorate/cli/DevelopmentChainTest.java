@@ -37,7 +37,8 @@ class DevelopmentChainTest {
                     .contains("decided: \"yes\"");
             cluster.assertSameChain();
             assertThat(output(cluster, "charlie", "receipt --decision failover"))
-                    .contains("\"failover\"");
+                    .contains("failover")
+                    .doesNotContain("/failover");
             assertThat(output(cluster, "charlie", "kv put colour blue")).contains("\"charlie/colour\"");
         }
     }

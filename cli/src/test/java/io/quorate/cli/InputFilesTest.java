@@ -125,15 +125,4 @@ class InputFilesTest {
 
         assertThat(run(words).err()).contains(file.toString(), "it is encoded in UTF-16: save it as UTF-8");
     }
-
-    /** All verifiers must accept the same files. */
-    @Test
-    void aReceiptWithAByteOrderMarkIsRefusedInPlainWords() throws IOException {
-        saveWithMark("receipt.json", "{}", UTF_8);
-
-        CommandResult result = run("verify DIR/receipt.json --chain dev");
-
-        assertThat(result.out() + result.err())
-                .contains("it begins with a byte order mark: save it as UTF-8 without one");
-    }
 }

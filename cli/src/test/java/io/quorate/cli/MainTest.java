@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.cli.node.NodeRunner;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.rpc.RpcHarness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,6 @@ class MainTest {
         receipt                            | receipt: specify exactly one of --decision, --key, --tx
         receipt --key a --tx b             | receipt: specify exactly one of --decision, --key, --tx
         receipt --tx 12                    | --tx 12: expected 64 hexadecimal digits
-        receipt --key a --protobuf         | --protobuf requires --out FILE: the output is binary
         verify no-such-file --chain dev    | no such file: no-such-file
         verify x --chain dev --trusted 5   | --trusted 5: a pinned block is HEIGHT:ID, a number and 64 hexadecimal digits
         kv put a b --chain dev             | --trusted, --chain and --passphrase-file require --key-file FILE
@@ -158,8 +157,8 @@ class MainTest {
 
     @Test
     void inspectPrintsJson() throws IOException {
-        JsonNode alice = CliJson.mapper()
-                .readTree(run("key", "inspect", "--alice", "--json").out());
+        JsonNode alice = RpcHarness.JSON.readTree(
+                run("key", "inspect", "--alice", "--json").out());
 
         assertThat(alice.path("peerId").asText()).isEqualTo("12D3KooWLkec5mt8tz1sNZW8MMmFfMfwwMJbcpK9BhbET2dN2wj8");
         assertThat(alice.path("nodePublicKey").asText()).hasSize(64);
@@ -173,24 +172,23 @@ class MainTest {
         String second = directory.resolve("second").toString();
         String seed = directory.resolve("seed").toString();
 
-        JsonNode made = CliJson.mapper()
-                .readTree(run("key", "generate", "--purpose", "node", "--base-path", first, "--no-passphrase", "--json")
+        JsonNode made = RpcHarness.JSON.readTree(
+                run("key", "generate", "--purpose", "node", "--base-path", first, "--no-passphrase", "--json")
                         .out());
         CommandResult exported =
                 run("key", "export", "--base-path", first, "--name", "node", "--out", seed, "--no-passphrase");
-        JsonNode reloadConfig = CliJson.mapper()
-                .readTree(run(
-                                "key",
-                                "import",
-                                "--purpose",
-                                "node",
-                                "--base-path",
-                                second,
-                                "--in",
-                                seed,
-                                "--no-passphrase",
-                                "--json")
-                        .out());
+        JsonNode reloadConfig = RpcHarness.JSON.readTree(run(
+                        "key",
+                        "import",
+                        "--purpose",
+                        "node",
+                        "--base-path",
+                        second,
+                        "--in",
+                        seed,
+                        "--no-passphrase",
+                        "--json")
+                .out());
 
         assertThat(exported.out())
                 .doesNotContain(Files.readString(Path.of(seed)).strip());
@@ -294,5 +292,14 @@ class MainTest {
                 run("--chain", "local", "--validator", "--rpc-external", "--base-path", directory.toString());
 
         assertThat(result.err()).contains("needs TLS", "no consensus key");
+    }
+
+    @Test
+    void aReceiptIsNotWrittenToATerminal() {
+        CommandResult result =
+                CommandResult.of((config, keys, reloadConfig) -> {}, Map.of(), true, "receipt", "--key", "a");
+
+        assertThat(result.status()).isEqualTo(2);
+        assertThat(result.err()).contains("a receipt is binary: specify --out FILE");
     }
 }

@@ -122,11 +122,11 @@ class ModuleCommandsTest {
 
     @Test
     void receiptsOfAnEntryAndOfItsAbsenceVerifyWithoutTheJar() {
-        output("receipt --table counter/counts --key d --out DIR/absent.json RPC");
+        output("receipt --table counter/counts --key d --out DIR/absent.receipt RPC");
         output("call counter 'd' RPC");
-        output("receipt --table counter/counts --key d --protobuf --out DIR/present RPC");
+        output("receipt --table counter/counts --key d --out DIR/present RPC");
 
-        assertThat(output("verify DIR/absent.json CHAIN")).contains("there is no counter/counts \"d\"");
+        assertThat(output("verify DIR/absent.receipt CHAIN")).contains("there is no counter/counts \"d\"");
         assertThat(output("verify DIR/present CHAIN")).contains("counter/counts \"d\" is \"1\"");
         assertThat(error("receipt --table counter/count --key d RPC")).contains("did you mean \"counter/counts\"");
         assertThat(error("receipt --table counter/counts RPC")).contains("--key");

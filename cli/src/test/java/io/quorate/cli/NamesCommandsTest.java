@@ -93,8 +93,8 @@ class NamesCommandsTest {
         assertThat(output("decision show lunch")).isEqualTo(output("decision show alice/lunch"));
         assertThat(output("kv put colour blue")).startsWith("created \"alice/colour\"");
         assertThat(output("kv get colour")).isEqualTo("blue\n");
-        assertThat(output("receipt --decision lunch")).contains("\"alice/lunch\"");
-        assertThat(output("receipt --key colour")).contains("\"alice/colour\"");
+        assertThat(output("receipt --decision lunch")).contains("alice/lunch");
+        assertThat(output("receipt --key colour")).contains("alice/colour");
         assertThat(output("query quorum {'instance':'alice/ann'}")).contains("alice/ann", "account");
 
         assertThat(error("instance register bob/ann")).contains("FOREIGN_NAME");
@@ -120,7 +120,7 @@ class NamesCommandsTest {
     @Test
     void severalCallsTakeEffectTogetherOrNotAtAll() {
         output("instance register batch --prefix batch- KEY");
-        String put = " kv {'put':{'key':'alice/batch-1','value':'dg=='}}";
+        String put = " kv {'put':{'key':'alice/batch-1','value':'76'}}";
         String delete = " kv {'delete':{'key':'alice/batch-2'}}";
 
         assertThat(error("call" + put + delete + " KEY")).contains("NO_SUCH_KEY");

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.UntrustedJson;
-import io.quorate.api.receipt.ReceiptJson;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
@@ -21,9 +20,12 @@ import java.util.Optional;
  * One call, with failover between nodes under a single deadline (consistency.md, Clients). Used once, by one thread.
  */
 final class FailoverCall {
+    /** Bounds the memory of a parsed response, since each token takes about 50 bytes or more. */
+    private static final int MAX_TOKENS = 1 << 20;
+
     private static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
                     .maxNestingDepth(64)
-                    .maxTokenCount(ReceiptJson.MAX_TOKENS)
+                    .maxTokenCount(MAX_TOKENS)
                     .maxStringLength(RpcConnection.MAX_RESPONSE_BYTES)
                     .build()))
             .build();

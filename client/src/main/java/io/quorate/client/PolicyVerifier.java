@@ -38,7 +38,7 @@ public final class PolicyVerifier {
                 new VoteJudge(genesis, SignatureSchemes.byId(genesis.scheme()).orElseThrow(), policy);
     }
 
-    /** Checks the content of a receipt file, as JSON or protobuf. */
+    /** Checks the content of a receipt file. */
     public Approval verify(byte[] receipt, Expectation expected) {
         return evaluate(receipts.verify(receipt, policy.trusted()), expected);
     }

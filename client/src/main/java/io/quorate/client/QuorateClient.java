@@ -6,10 +6,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.BuiltInAnswers.Value;
+import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.api.rpc.TransactionAnswers.Report;
@@ -211,7 +211,8 @@ public record QuorateClient(RpcConnection connection) {
         from.ifPresent(height -> parameters.put("from", height.number()));
         Receipt receipt;
         try {
-            receipt = ReceiptJson.of(call("chain.receipt", parameters));
+            receipt = Json.parseAnswer(call("chain.receipt", parameters), ChainAnswers.EncodedReceipt.class)
+                    .decode();
         } catch (IllegalArgumentException e) {
             throw new IOException("the node sent a malformed receipt: " + e.getMessage(), e);
         }

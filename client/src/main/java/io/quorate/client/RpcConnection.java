@@ -2,7 +2,6 @@ package io.quorate.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.URI;
@@ -21,8 +20,8 @@ import java.util.function.Supplier;
  * covers all attempts. See docs/concepts/consistency.md.
  */
 public final class RpcConnection {
-    /** Maximum length of a response, in bytes: the longest receipt in JSON, with its envelope. */
-    public static final int MAX_RESPONSE_BYTES = ReceiptJson.MAX_BYTES + 64 * 1024;
+    /** Maximum length of a response, in bytes: the longest result that a node sends, with its envelope. */
+    public static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024 + 64 * 1024;
 
     /** Longer timeouts are capped at this one, so that nanoseconds do not overflow. */
     private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);

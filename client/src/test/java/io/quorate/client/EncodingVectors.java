@@ -264,6 +264,7 @@ final class EncodingVectors {
         custom.withObject("/modules/2/settings").put("fileName", "chosen");
         custom.withObject("/modules/3").remove("settings");
         out.genesis("modules", custom);
+        out.genesis("bytes", BytesSettings.genesisFile(genesis));
 
         MemberFile founder = MemberFiles.create(
                 "acme",

@@ -3,7 +3,6 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -37,11 +36,9 @@ class OfflineVerifierTest {
             new OfflineVerifier(GenesisFormat.parse(chain.genesisFile, "genesis.json"));
 
     private String proven(Receipt receipt) {
-        Outcome json = verifier.verify(ReceiptJson.write(receipt), Optional.empty());
-        Outcome protobuf = verifier.verify(StoredForms.encode(receipt), Optional.empty());
-        assertThat(json).isInstanceOf(Outcome.Proven.class);
-        assertThat(protobuf).isInstanceOf(Outcome.Proven.class);
-        return Statement.of((Outcome.Proven) json, BuiltInModules.SCHEMAS);
+        Outcome outcome = verifier.verify(StoredForms.encode(receipt), Optional.empty());
+        assertThat(outcome).isInstanceOf(Outcome.Proven.class);
+        return Statement.of((Outcome.Proven) outcome, BuiltInModules.SCHEMAS);
     }
 
     /** Adds two blocks: a member registers an instance, and that votes yes on a shared topic. */
@@ -158,7 +155,7 @@ class OfflineVerifierTest {
                 .isInstanceOfSatisfying(
                         Outcome.Proven.class,
                         proven -> assertThat(proven.pinned()).isTrue());
-        assertThat(verifier.verify(ReceiptJson.write(receipt), Optional.empty()))
+        assertThat(verifier.verify(StoredForms.encode(receipt), Optional.empty()))
                 .isInstanceOfSatisfying(
                         Outcome.Unproven.class,
                         refused -> assertThat(refused.check()).isEqualTo(Check.START));

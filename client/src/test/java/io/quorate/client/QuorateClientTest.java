@@ -9,7 +9,6 @@ import com.google.protobuf.Empty;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.LoadedChain;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.chain.SchemaCodec;
@@ -235,7 +234,8 @@ class QuorateClientTest {
     @Test
     void aReceiptAboutAnotherSubjectIsRefused() throws Exception {
         chain.block();
-        answers(ReceiptJson.tree(chain.receipt("decision", "asked")).toString());
+        answers(Json.of(ChainAnswers.EncodedReceipt.of(chain.receipt("decision", "asked")))
+                .toString());
 
         assertThat(client().receipt(new About.Decision("asked"), Optional.empty())
                         .claim())

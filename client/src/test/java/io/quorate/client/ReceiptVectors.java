@@ -9,7 +9,6 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.FERDIE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Hash;
@@ -31,10 +30,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Receipts of every kind as a node builds them, and what somebody without the validators' keys can make of them. */
@@ -111,8 +107,7 @@ final class ReceiptVectors {
         });
         chain.refused("presence, with a needless leaf", Check.PROOF, key, wire -> addOwnLeaf(wire.getEntryBuilder()));
         chain.refused("a wrong seal", Check.SEAL, key.sealed(Hash.ZERO));
-        binaryForms(key);
-        jsonForms(key);
+        malformed(key);
     }
 
     private static void addOwnLeaf(Wire.EntryClaim.Builder entry) {
@@ -123,7 +118,7 @@ final class ReceiptVectors {
                         Sha256.hash(entry.getValue().toByteArray()).toBytes()));
     }
 
-    private void binaryForms(Receipt key) {
+    private void malformed(Receipt key) {
         ByteString bytes = ByteString.copyFrom(StoredForms.encode(key));
         ByteString content = bytes.substring(0, bytes.size() - 34);
         ByteString seal = bytes.substring(content.size());
@@ -161,34 +156,6 @@ final class ReceiptVectors {
                 wire -> wire.getStepsBuilder(0)
                         .getSetBuilder()
                         .setValidators(1, wire.getSteps(0).getSet().getValidators(0)));
-    }
-
-    private void jsonForms(Receipt key) {
-        String json = ReceiptJson.tree(key).toString();
-        chain.add("JSON with white space and escapes", "proven")
-                .put("block", Pin.of(key.proven()).toString())
-                .put(
-                        "receiptText",
-                        "\n\t "
-                                + json.replace(",", " ,\r\n")
-                                        .replace("colour", "c\\u006Flour")
-                                        .replace("seal", "\\u0073eal"));
-        new TreeMap<>(Map.of(
-                        "upper-case hex",
-                                json.replace(
-                                        key.seal().toHex(), key.seal().toHex().toUpperCase(Locale.ROOT)),
-                        "a member twice", json.replace("\"descent\"", "\"descent\":[],\"descent\""),
-                        "an unknown member", json.replace("\"present\"", "\"approved\":true,\"present\""),
-                        "a null", json.replace("\"descent\"", "\"checkpoint\":null,\"descent\""),
-                        "a fraction", json.replace("\"version\":1", "\"version\":1.0"),
-                        "a padded power", json.replace("\"100\"", "\"0100\""),
-                        "a value that is not present", json.replace("true", "false"),
-                        "an unpaired surrogate", json.replace("colour", "\\ud800"),
-                        "a name of 513 bytes", json.replace("colour", "x".repeat(513)),
-                        "a byte order mark", "\ufeff" + json))
-                .forEach((flaw, text) -> chain.add("JSON with " + flaw, "refused")
-                        .put("check", Check.FORM.id())
-                        .put("receiptText", text));
     }
 
     private void decisions() {

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
@@ -151,7 +150,7 @@ final class VectorChain {
         return receipt.sealed(StoredForms.seal(receipt));
     }
 
-    /** Changes the binary form and seals it again, as a forger would. */
+    /** Changes the receipt and seals it again, as a forger would. */
     static byte[] edited(Receipt receipt, Consumer<Wire.Receipt.Builder> edit) {
         Wire.Receipt.Builder wire =
                 Encoding.decode(Wire.Receipt.getDefaultInstance(), StoredForms.encode(receipt)).toBuilder();
@@ -165,15 +164,11 @@ final class VectorChain {
         proven(title, receipt, Optional.empty());
     }
 
-    /** Adds a valid receipt in both forms. */
+    /** Adds a valid receipt. */
     void proven(String title, Receipt receipt, Optional<Pin> pin) {
-        for (ObjectNode vector : List.of(
-                add(title + " (binary)", "proven").put("receiptHex", VectorFiles.hex(StoredForms.encode(receipt))),
-                add(title + " (JSON)", "proven")
-                        .put("receiptText", ReceiptJson.tree(receipt).toString()))) {
-            pin.ifPresent(block -> vector.put("pin", block.toString()));
-            vector.put("block", Pin.of(receipt.proven()).toString());
-        }
+        ObjectNode vector = add(title, "proven").put("receiptHex", VectorFiles.hex(StoredForms.encode(receipt)));
+        pin.ifPresent(block -> vector.put("pin", block.toString()));
+        vector.put("block", Pin.of(receipt.proven()).toString());
     }
 
     ObjectNode refused(String title, Check check, Receipt receipt) {

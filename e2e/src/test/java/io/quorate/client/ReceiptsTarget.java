@@ -6,7 +6,6 @@ import static io.quorate.e2e.fuzz.Oracles.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.api.receipt.ReceiptEntries;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -38,7 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Receipts in both forms, and policies: whatever the verifier accepts is true of the chain. An input that begins with the number of an entry of the decision replaces that entry in a state that the validators sign, and only what the approver signed may then be approved. */
+/** Receipts and policies: whatever the verifier accepts is true of the chain. An input that begins with the number of an entry of the decision replaces that entry in a state that the validators sign, and only what the approver signed may then be approved. */
 public final class ReceiptsTarget implements FuzzTarget {
     private static final String TOPIC = "alice/release";
     private static final String VOTER = "alice/ann";
@@ -118,7 +117,6 @@ public final class ReceiptsTarget implements FuzzTarget {
                 chain.receipt(ReceiptEntries.KEY, "absent"),
                 chain.receipt(executed.id()),
                 chain.unexecuted(new TransactionId(Hash.ZERO), executed.expiry()))) {
-            seeds.add(ReceiptJson.tree(receipt).toString().getBytes(UTF_8));
             seeds.add(StoredForms.encode(receipt));
         }
         return seeds;
@@ -131,7 +129,7 @@ public final class ReceiptsTarget implements FuzzTarget {
         }
         return isPolicy(input)
                 | canonical(input, StoredForms::receipt, StoredForms::encode)
-                        .or(() -> decoded(() -> ReceiptJson.read(input)))
+
                         // The seal is only a checksum, which a forger would correct.
                         .map(receipt -> receipt.sealed(StoredForms.seal(receipt)))
                         .filter(this::isProven)
@@ -198,10 +196,6 @@ public final class ReceiptsTarget implements FuzzTarget {
                 chain.store.header(proven.under().height()).equals(Optional.of(proven.under())),
                 "a proven block is final");
         require(isTrue(proven.claim()), "a proven claim is true");
-        require(
-                Arrays.equals(
-                        StoredForms.encode(ReceiptJson.read(ReceiptJson.write(receipt))), StoredForms.encode(receipt)),
-                "both forms hold the same receipt");
         require(
                 !(gate.verify(
                                 receipt,

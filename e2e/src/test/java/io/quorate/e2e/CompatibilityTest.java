@@ -34,10 +34,10 @@ class CompatibilityTest {
 
     @Test
     void itsReceiptsAreValid() {
-        assertThat(Cli.succeed(directory, "verify DIR/transaction.json" + CHAIN))
+        assertThat(Cli.succeed(directory, "verify DIR/transaction.receipt" + CHAIN))
                 .contains("was executed and succeeded");
         assertThat(Cli.succeed(directory, "verify DIR/value.receipt" + CHAIN)).contains("before-kill", "two");
-        assertApproved("approval.json", "approved");
+        assertApproved("approval.receipt", "approved");
     }
 
     @Test
@@ -86,11 +86,11 @@ class CompatibilityTest {
                         .asLong();
                 awaitSuccess(
                         follower,
-                        "receipt --decision validator-1/pending --out DIR/new.json --min-height " + height
+                        "receipt --decision validator-1/pending --out DIR/new.receipt --min-height " + height
                                 + " --rpc-token-file DIR/follower/rpc-token --rpc http://127.0.0.1:" + port);
             }
         }
-        assertApproved("new.json", "pending");
+        assertApproved("new.receipt", "pending");
     }
 
     private void assertApproved(String receipt, String topic) {

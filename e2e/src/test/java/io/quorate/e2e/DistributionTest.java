@@ -66,7 +66,7 @@ class DistributionTest {
      */
     @Test
     void aReceiptIsVerifiedOnABareRuntimeWithoutANetwork(@TempDir Path work) throws Exception {
-        decide(work, home.resolve("receipt.json"));
+        decide(work, home.resolve("decision.receipt"));
         List<String> command = new ArrayList<>();
         Path unshare = Programs.require("unshare", "apt-get install util-linux");
         if (Programs.run(work, "", List.of(unshare.toString(), "-rn", "true")).status() == 0) {
@@ -84,7 +84,7 @@ class DistributionTest {
                 "QUORATE_JAVA_OPTS=--limit-modules java.se,jdk.unsupported,jdk.crypto.ec",
                 "bin/quorate",
                 "verify",
-                "receipt.json",
+                "decision.receipt",
                 "--chain",
                 "genesis.json"));
 

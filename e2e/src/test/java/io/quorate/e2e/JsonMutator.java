@@ -44,8 +44,7 @@ final class JsonMutator {
             "\u202e",
             "x".repeat(66),
             "\u00e9".repeat(257));
-    private static final List<String> NAMES = List.of(
-            "extra", "__proto__", "parts", "value", "other", "results", "code", "keys", "validFrom", "validUntil");
+    private static final List<String> NAMES = List.of("extra", "__proto__", "keys", "validFrom", "validUntil");
     private static final List<String> LITERALS = List.of("null", "[]", "{}", "\"\"", "0", "true");
 
     private final Random random;

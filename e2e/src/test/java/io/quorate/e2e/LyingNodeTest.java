@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.rpc.BuiltInAnswers;
+import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
+import io.quorate.chain.module.Encoding;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.client.About;
@@ -24,11 +26,16 @@ import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
+import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -149,12 +156,36 @@ class LyingNodeTest {
     }
 
     /** Forges the receipts of transactions, and not the one for the sender's key, which a command fetches first. */
-    private void changeTransactionReceipts(LyingNode.Change forgery) {
-        byzantine()
-                .change(
-                        "chain.receipt",
-                        result ->
-                                result.at("/claim/kind").asText().equals("transaction") ? forgery.of(result) : result);
+    private void changeTransactionReceipts(Consumer<Wire.Receipt.Builder> forgery) {
+        changeReceipts(receipt -> {
+            if (receipt.hasExecution()) {
+                forgery.accept(receipt);
+            }
+        });
+    }
+
+    private void changeReceipts(Consumer<Wire.Receipt.Builder> forgery) {
+        byzantine().change("chain.receipt", result -> {
+            Wire.Receipt.Builder receipt = receiptIn(result).toBuilder();
+            forgery.accept(receipt);
+            return Json.of(new EncodedReceipt(Bytes.of(receipt.build().toByteArray())));
+        });
+    }
+
+    private static Wire.Receipt receiptIn(JsonNode result) {
+        return Encoding.decode(
+                Wire.Receipt.getDefaultInstance(),
+                Json.parse(result, EncodedReceipt.class).receipt().toBytes());
+    }
+
+    private static TransactionResult resultIn(Wire.Receipt.Builder receipt) {
+        return ((Receipt.Execution)
+                        StoredForms.receipt(receipt.build().toByteArray()).claim())
+                .result();
+    }
+
+    private static void setResult(Wire.Receipt.Builder receipt, TransactionResult result) {
+        receipt.getExecutionBuilder().setResult(ByteString.copyFrom(result.toBytes()));
     }
 
     private static ObjectNode in(JsonNode result, String pointer) {
@@ -268,7 +299,7 @@ class LyingNodeTest {
     void aGatePassesOnlyWithAllVotesAndVerifyShowsThem() throws Exception {
         String topic = "alice/" + name("topic");
         String policy = policy(INSTANCE, ownKey()).toString();
-        String receipt = directory.resolve("approval.json").toString();
+        String receipt = directory.resolve("approval.receipt").toString();
         succeeds("request", topic, "--policy", policy, "--description", "a release");
         assertThat(gate(topic, "--policy", policy).status()).as("still open").isEqualTo(3);
         approve(topic);
@@ -295,10 +326,7 @@ class LyingNodeTest {
                     .isEqualTo("" + expected.equals("yes"));
         }
 
-        byzantine().change("chain.receipt", result -> {
-            in(result, "/claim").withArray("parts").remove(2);
-            return result;
-        });
+        changeReceipts(sent -> sent.getEntryBuilder().removeParts(2));
         CommandResult omitted = gate(topic, "--policy", policy);
         assertThat(omitted.status()).as(omitted.toString()).isEqualTo(4);
         assertThat(omitted.err()).contains("failed verification at check parts");
@@ -322,11 +350,11 @@ class LyingNodeTest {
 
     /** The node has all consensus keys. */
     private void forgeReceipts(UnaryOperator<ForgedState> forgery) {
-        byzantine()
-                .change(
-                        "chain.receipt",
-                        result -> ReceiptJson.tree(forgery.apply(new ForgedState(GENESIS, ReceiptJson.of(result)))
-                                .receipt()));
+        byzantine().change("chain.receipt", result -> {
+            Receipt genuine = Json.parse(result, EncodedReceipt.class).decode();
+            return Json.of(EncodedReceipt.of(
+                    forgery.apply(new ForgedState(GENESIS, genuine)).receipt()));
+        });
     }
 
     @Test
@@ -395,20 +423,20 @@ class LyingNodeTest {
     void theAnswerOrReceiptOfAnotherTransactionIsRefused() {
         succeeds("kv", "put", newKey(), "other");
         JsonNode other = byzantine().honestAnswer("tx.submit").path("result");
-        JsonNode otherReceipt = byzantine().honestAnswer("chain.receipt").path("result");
+        Wire.Receipt otherReceipt =
+                receiptIn(byzantine().honestAnswer("chain.receipt").path("result"));
         byzantine().change("tx.submit", result -> other);
         assertThat(refused(runVerified("kv", "put", newKey(), "v"))).contains("a different transaction");
 
         byzantine().stopLying();
-        changeTransactionReceipts(result -> otherReceipt);
+        changeTransactionReceipts(receipt -> receipt.clear().mergeFrom(otherReceipt));
         assertThat(refused(runVerified("kv", "put", newKey(), "v"))).contains("does not match the request");
 
         // The same receipt, with the id of the requested transaction.
-        changeTransactionReceipts(result -> {
-            String asked = in(result, "/claim").path("id").asText();
-            ObjectNode forged = otherReceipt.deepCopy();
-            in(forged, "/claim").put("id", asked);
-            return forged;
+        changeTransactionReceipts(receipt -> {
+            TransactionId asked = resultIn(receipt).transaction();
+            receipt.clear().mergeFrom(otherReceipt);
+            setResult(receipt, new TransactionResult.Ok(asked, ((TransactionResult.Ok) resultIn(receipt)).results()));
         });
         assertThat(refused(runVerified("kv", "put", newKey(), "v"))).contains("failed verification at check");
     }
@@ -416,44 +444,27 @@ class LyingNodeTest {
     /** Each forgery changes one part of a true receipt. */
     @Test
     void aForgedReceiptIsRefusedWithTheFailedCheck() {
-        Map<String, LyingNode.Change> forgeries = new LinkedHashMap<>();
-        forgeries.put("the result", result -> {
-            in(result, "/claim").putArray("results").add("00");
-            return result;
-        });
-        forgeries.put("whether it succeeded", result -> {
-            in(result, "/claim").remove("results");
-            in(result, "/claim")
-                    .put("ok", false)
-                    .put("operation", 0)
-                    .put("module", "kv")
-                    .put("code", "NOT_OWNER")
-                    .put("details", "02");
-            return result;
-        });
-        forgeries.put("the height", result -> {
-            forEachHeader(
-                    result, header -> header.put("height", header.path("height").asLong() + 1));
-            return result;
-        });
-        forgeries.put("the time", result -> {
-            forEachHeader(result, header -> header.put("timeMillis", 4_000_000_000_000L));
-            return result;
-        });
-        forgeries.put("the chain", result -> {
-            forEachHeader(result, header -> header.put("chain", "11".repeat(32)));
-            return result;
-        });
-        forgeries.put("the state", result -> {
-            forEachHeader(result, header -> header.put("stateRoot", "22".repeat(32)));
-            return result;
-        });
-        forgeries.put("a signature", result -> {
-            result.findParents("signatures")
-                    .forEach(each -> ((ObjectNode) each).putArray("signatures").add("33".repeat(64)));
-            return result;
-        });
-        forgeries.put("the seal", result -> result.put("seal", "44".repeat(32)));
+        Map<String, Consumer<Wire.Receipt.Builder>> forgeries = new LinkedHashMap<>();
+        forgeries.put(
+                "the result",
+                receipt -> setResult(
+                        receipt, new TransactionResult.Ok(resultIn(receipt).transaction(), List.of(new byte[1]))));
+        forgeries.put(
+                "whether it succeeded",
+                receipt -> setResult(
+                        receipt,
+                        new TransactionResult.Failed(
+                                resultIn(receipt).transaction(), 0, "kv", "NOT_OWNER", new byte[] {2})));
+        forgeries.put("the height", receipt -> changeHeaders(receipt, 51));
+        forgeries.put("the time", receipt -> changeHeaders(receipt, 89));
+        forgeries.put("the chain", receipt -> changeHeaders(receipt, 4));
+        forgeries.put("the state", receipt -> changeHeaders(receipt, 172));
+        forgeries.put(
+                "a signature",
+                receipt -> receipt.getStepsBuilder(0)
+                        .getCertificateBuilder()
+                        .setSignatures(0, ByteString.fromHex("33".repeat(64))));
+        forgeries.put("the seal", receipt -> receipt.setSeal(flipped(receipt.getSeal(), 0)));
         forgeries.forEach((what, forgery) -> {
             changeTransactionReceipts(forgery);
             assertThat(refused(runVerified("kv", "put", newKey(), "v")))
@@ -463,10 +474,18 @@ class LyingNodeTest {
         });
     }
 
-    private static void forEachHeader(ObjectNode receipt, Consumer<ObjectNode> change) {
-        List<JsonNode> headers = receipt.findParents("stateRoot");
-        assertThat(headers).isNotEmpty();
-        headers.forEach(header -> change.accept((ObjectNode) header));
+    /** Flips a bit of each header. See encodings.md, Headers, for the offsets. */
+    private static void changeHeaders(Wire.Receipt.Builder receipt, int offset) {
+        receipt.getStepsBuilderList().forEach(step -> step.setHeader(flipped(step.getHeader(), offset)));
+        for (int i = 0; i < receipt.getDescentCount(); i++) {
+            receipt.setDescent(i, flipped(receipt.getDescent(i), offset));
+        }
+    }
+
+    private static ByteString flipped(ByteString original, int offset) {
+        byte[] bytes = original.toByteArray();
+        bytes[offset] ^= 1;
+        return ByteString.copyFrom(bytes);
     }
 
     @Test
@@ -508,7 +527,7 @@ class LyingNodeTest {
                 "1h");
         assertThat(opened).contains("COMMITTING").doesNotContain("forged");
         JsonNode old = byzantine().honestAnswer("chain.receipt").path("result");
-        assertThat(old.at("/claim/kind").asText()).isEqualTo("decision");
+        assertThat(receiptIn(old).getEntry().getKind()).isEqualTo("decision");
 
         String[] commit = {
             "decision",
@@ -523,18 +542,17 @@ class LyingNodeTest {
             directory.resolve("ballots").toString()
         };
         byzantine().lie("chain.receipt", (exchange, truth) -> {
-            boolean decision = truth.at("/result/claim/kind").asText().equals("decision");
+            boolean decision = truth.has("result")
+                    && receiptIn(truth.path("result")).getEntry().getKind().equals("decision");
             ObjectNode answer = truth.deepCopy();
             LyingNode.body(exchange, (decision ? answer.set("result", old) : answer).toString());
         });
         assertThat(refused(runVerified(commit))).contains("only as of block ");
 
-        byzantine().change("chain.receipt", result -> {
-            if (result.at("/claim/kind").asText().equals("decision")) {
-                ObjectNode claim = in(result, "/claim");
-                claim.put("value", claim.path("value").asText().replaceFirst("^..", "03"));
+        changeReceipts(receipt -> {
+            if (receipt.getEntry().getKind().equals("decision")) {
+                receipt.getEntryBuilder().setValue(flipped(receipt.getEntry().getValue(), 0));
             }
-            return result;
         });
         assertThat(refused(runVerified(commit)))
                 .contains("the decision \"" + topic + "\"")
@@ -638,11 +656,10 @@ class LyingNodeTest {
         // The decision's record contains the text "yes".
         String yes = Bytes.ofText("yes").toString();
         String nay = Bytes.ofText("nay").toString();
-        byzantine().change("chain.receipt", result -> {
-            ObjectNode claim = in(result, "/claim");
-            assertThat(claim.path("value").asText()).contains(yes);
-            claim.put("value", claim.path("value").asText().replace(yes, nay));
-            return result;
+        changeReceipts(receipt -> {
+            String value = Bytes.of(receipt.getEntry().getValue().toByteArray()).toString();
+            assertThat(value).contains(yes);
+            receipt.getEntryBuilder().setValue(ByteString.fromHex(value.replace(yes, nay)));
         });
         assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))
                 .isInstanceOf(Outcome.Unproven.class);

@@ -34,7 +34,7 @@ final class Machine implements AutoCloseable {
 
     /** The words of a command that name a file. They are resolved here, because this process has only one working directory. */
     private static final Pattern FILE =
-            Pattern.compile("(.*-)?data(/.*)?|(owner-)?passphrase|ballots|.*\\.(json|snapshot|toml)");
+            Pattern.compile("(.*-)?data(/.*)?|(owner-)?passphrase|ballots|.*\\.(json|receipt|snapshot|toml)");
 
     /** The commands that call no node, or name one themselves. */
     private static final Pattern WITHOUT_RPC_OPTION = Pattern.compile(

@@ -8,7 +8,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptEntries;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.Table;
@@ -30,7 +29,6 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -116,35 +114,11 @@ final class MutatedReceipts {
 
     private String mutateReceipt(ObjectNode vector) {
         byte[] bytes = Vectors.receipt(vector);
-        Receipt receipt = StoredForms.receipt(bytes);
-        switch (random.nextInt(16)) {
-            case 0 -> {
-                setBytes(vector, wire.damage(bytes));
-                return "bytes of the binary form";
-            }
-            case 1 -> {
-                setBytes(
-                        vector, wire.damage(ReceiptJson.tree(receipt).toString().getBytes(UTF_8)));
-                return "bytes of the JSON form";
-            }
-            case 2, 3, 4 -> {
-                ObjectNode tree = ReceiptJson.tree(receipt);
-                String path = json.edit(tree);
-                setText(vector, tree.toString());
-                return "JSON " + path;
-            }
-            case 5 -> {
-                setText(vector, json.respell(ReceiptJson.tree(receipt).toString()));
-                return "JSON spelling";
-            }
-            case 6 -> {
-                setText(vector, json.reformat(ReceiptJson.tree(receipt)));
-                return "harmless formatting";
-            }
-            default -> {
-                return forge(vector, receipt);
-            }
+        if (random.nextInt(8) == 0) {
+            setBytes(vector, wire.damage(bytes));
+            return "bytes of the receipt";
         }
+        return forge(vector, StoredForms.receipt(bytes));
     }
 
     private String forge(ObjectNode vector, Receipt receipt) {
@@ -161,9 +135,7 @@ final class MutatedReceipts {
                         "quorate.receipt.v1".getBytes(UTF_8), builder.build().toByteArray());
         byte[] forged =
                 builder.setSeal(ByteString.copyFrom(seal.toBytes())).build().toByteArray();
-        asJson(forged)
-                .filter(unused -> random.nextInt(3) == 0)
-                .ifPresentOrElse(text -> setText(vector, text), () -> setBytes(vector, forged));
+        setBytes(vector, forged);
         return mutation;
     }
 
@@ -267,19 +239,7 @@ final class MutatedReceipts {
         return Encoding.decode(Wire.Receipt.getDefaultInstance(), Vectors.receipt(vector));
     }
 
-    private static Optional<String> asJson(byte[] receipt) {
-        try {
-            return Optional.of(ReceiptJson.tree(StoredForms.receipt(receipt)).toString());
-        } catch (IllegalArgumentException e) {
-            return Optional.empty(); // a malformed receipt has no JSON form
-        }
-    }
-
     private static void setBytes(ObjectNode vector, byte[] receipt) {
         vector.put("receiptHex", HexFormat.of().formatHex(receipt));
-    }
-
-    private static void setText(ObjectNode vector, String receipt) {
-        vector.put("receiptText", receipt).remove("receiptHex");
     }
 }

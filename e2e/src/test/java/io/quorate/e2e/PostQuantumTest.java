@@ -69,15 +69,8 @@ class PostQuantumTest {
                         "system.quorum.vote", Map.of("instanceId", instance, "decision", "proven", "value", "yes"));
             }
             Path receipt = directory.resolve("receipt");
-            run(
-                    "receipt",
-                    "--decision",
-                    "proven",
-                    "--rpc",
-                    alice.url().toString(),
-                    "--protobuf",
-                    "--out",
-                    receipt.toString());
+            run("receipt", "--decision", "proven", "--rpc", alice.url().toString(), "--out", receipt.toString());
+
             assertThat(verifiedOnABareRuntime(receipt, genesis))
                     .startsWith("proven: decision \"proven\" is DECIDED: \"yes\" with 2 votes")
                     .contains("signed with " + scheme);
@@ -115,8 +108,8 @@ class PostQuantumTest {
                 load.finish();
             }
 
-            last.succeed("receipt --key validator-1/load-0 --out receipt.json");
-            assertThat(last.succeed("verify receipt.json --chain genesis.json"))
+            last.succeed("receipt --key validator-1/load-0 --out value.receipt");
+            assertThat(last.succeed("verify value.receipt --chain genesis.json"))
                     .contains("signed with ed25519 and ed25519+ml-dsa-65");
         } finally {
             machines.forEach(Machine::close);

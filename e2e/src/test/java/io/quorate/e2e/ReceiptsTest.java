@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
+import io.quorate.protocol.codec.wire.Wire;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -114,7 +115,7 @@ class ReceiptsTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void theAbsenceOfADecisionIsProven(@TempDir Path directory) throws Exception {
-        receipt(directory, "--decision", "nobody asked", "--protobuf");
+        receipt(directory, "--decision", "nobody asked");
 
         JsonNode proven = verified(directory);
 
@@ -147,7 +148,9 @@ class ReceiptsTest {
         assertThat(proven.path("name").asText()).isEqualTo(other);
         assertThat(proven.path("absentIfExpiryMillis").asLong()).isEqualTo(expiry);
         Path receipt = directory.resolve("receipt");
-        Files.writeString(receipt, Files.readString(receipt).replace("" + expiry, "" + (expiry + 3_600_000)));
+        Wire.Receipt.Builder forged = Wire.Receipt.parseFrom(Files.readAllBytes(receipt)).toBuilder();
+        forged.getUnexecutedBuilder().setExpiry(expiry + 3_600_000);
+        Files.write(receipt, forged.build().toByteArray());
         CommandResult refused = verify(directory);
         assertThat(refused.out()).startsWith("REFUSED at check proof: ");
         assertThat(refused.status()).isEqualTo(1);

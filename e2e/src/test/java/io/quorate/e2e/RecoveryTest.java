@@ -137,7 +137,7 @@ class RecoveryTest {
         one.succeed("instance register ben");
         one.succeed("decision open chair --secret --total-instances 1 --commits-until 20s --reveals-until 1h");
         one.succeed("decision commit --instance ann --decision chair --value red --ballots ballots");
-        one.succeed("receipt --key validator-1/colour --out before.json");
+        one.succeed("receipt --key validator-1/colour --out before.receipt");
         two.close();
         one.succeed("vote --instance ann --decision lunch --value soup");
         loseDisk(three);
@@ -160,10 +160,11 @@ class RecoveryTest {
                 .contains("ALREADY_VOTED");
         assertThat(one.succeed("vote --instance ben --decision lunch --value soup"))
                 .contains("decided: \"soup\"");
-        one.succeed("verify before.json --chain old-genesis.json");
-        assertThat(one.run("verify before.json --chain genesis.json").status()).isEqualTo(1);
-        one.succeed("receipt --key validator-1/colour --out after.json");
-        one.succeed("verify after.json --chain genesis.json");
+        one.succeed("verify before.receipt --chain old-genesis.json");
+        assertThat(one.run("verify before.receipt --chain genesis.json").status())
+                .isEqualTo(1);
+        one.succeed("receipt --key validator-1/colour --out after.receipt");
+        one.succeed("verify after.receipt --chain genesis.json");
 
         four.start(Map.of());
         Await.until(

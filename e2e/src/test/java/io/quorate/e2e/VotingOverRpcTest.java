@@ -298,7 +298,7 @@ class VotingOverRpcTest {
         CommandResult open = run("gate ship --any-rules --expect yes --timeout 0s");
         succeeds("vote --instance gatekeeper --decision sink --value no --total-instances 1");
         CommandResult refused = run("gate sink --any-rules --expect yes");
-        CommandResult failed = run("gate sink --any-rules --expect no --receipt /no/such/directory/receipt.json");
+        CommandResult failed = run("gate sink --any-rules --expect no --receipt /no/such/directory/decision.receipt");
 
         assertThat(unopened.status()).as(unopened.toString()).isEqualTo(3);
         assertThat(unopened.err()).isEqualTo("quorate: waiting: \"ship\" has not been opened yet\n");

@@ -23,7 +23,10 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Protobuf's standard JSON mapping: names in lowerCamelCase, 64-bit numbers as strings, bytes in Base64. Thread-safe. */
+/**
+ * Protobuf's JSON mapping, with names in lowerCamelCase and 64-bit numbers as strings, except that bytes are in hex
+ * (encodings.md, JSON). Thread-safe.
+ */
 public final class ProtoJson {
     /** With this, a call and its result always fit into one WebSocket message. */
     private static final int MAX_BOUNDED_CHARACTERS = 1 << 20;
@@ -38,7 +41,8 @@ public final class ProtoJson {
     public static Message parse(Message prototype, JsonNode json) {
         Message.Builder builder = prototype.newBuilderForType();
         try {
-            String text = json.toString();
+            String text =
+                    BytesFields.toBase64(prototype.getDescriptorForType(), json).toString();
             // Protobuf would silently replace an unpaired surrogate.
             var unused = Encoding.utf8(text);
             JsonFormat.parser().merge(text, builder);
@@ -105,10 +109,17 @@ public final class ProtoJson {
                     .sortingMapKeys()
                     .omittingInsignificantWhitespace()
                     .appendTo(message, out);
-            return Json.read(text.toString().getBytes(StandardCharsets.UTF_8));
+            JsonNode json = BytesFields.toHex(
+                    message.getDescriptorForType(), Json.read(text.toString().getBytes(StandardCharsets.UTF_8)));
+            // Hex is longer than the Base64 that was counted.
+            return json.toString().length() <= maxCharacters ? json : encoded(message);
         } catch (IOException | IllegalArgumentException e) {
-            return TextNode.valueOf(HexFormat.of().formatHex(Encoding.encode(message)));
+            return encoded(message);
         }
+    }
+
+    private static JsonNode encoded(Message message) {
+        return TextNode.valueOf(HexFormat.of().formatHex(Encoding.encode(message)));
     }
 
     /** Writes an encoded message as {@link #bounded} does; empty if it is not of the prototype's type. That includes

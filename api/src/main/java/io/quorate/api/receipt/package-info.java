@@ -1,3 +1,3 @@
-/** Receipts as JSON, and the names of the entries that they prove. */
+/** The names of the entries that receipts prove. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.api.receipt;

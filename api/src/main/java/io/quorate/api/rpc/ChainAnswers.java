@@ -1,14 +1,13 @@
 package io.quorate.api.rpc;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
@@ -16,6 +15,7 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
@@ -149,21 +149,22 @@ public final class ChainAnswers {
         }
     }
 
-    /** The form that {@link ReceiptJson} writes. */
-    public record ReceiptForm(
-            @Doc("quorate-receipt-1") String format,
-            @Doc("the claim, with its Merkle proof") ObjectNode claim,
+    /** The result of {@code chain.receipt}. */
+    public record EncodedReceipt(
+            @Doc("the content of a receipt file") Bytes receipt) {
+        public static EncodedReceipt of(Receipt receipt) {
+            return new EncodedReceipt(Bytes.of(StoredForms.encode(receipt)));
+        }
 
-            @Doc("headers from the claim's block to the parent of the certified one")
-            ArrayNode descent,
-
-            @Doc("the trusted block, if it is not genesis") Optional<ObjectNode> checkpoint,
-
-            @Doc("certified headers with their certificates and sets")
-            ArrayNode steps,
-
-            @Doc("checksum of the other members, to detect corruption")
-            Hash seal) {}
+        /**
+         * Decodes the receipt without verifying it.
+         *
+         * @throws IllegalArgumentException if it is malformed
+         */
+        public Receipt decode() {
+            return StoredForms.receipt(receipt.toBytes());
+        }
+    }
 
     public record KeyProof(
             @Doc("the key") String key,

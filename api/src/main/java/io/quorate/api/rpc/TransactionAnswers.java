@@ -1,7 +1,6 @@
 package io.quorate.api.rpc;
 
 import io.quorate.api.json.Doc;
-import io.quorate.api.receipt.ResultJson;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Height;

@@ -32,9 +32,9 @@ class ProtoJsonTest {
     }
 
     @Test
-    void aCallHasProtobufsStandardMapping() {
+    void aCallHasProtobufsMappingWithBytesInHex() {
         Message put = new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()).call();
-        JsonNode json = read("{'put':{'key':'k','value':'dg=='}}");
+        JsonNode json = read("{'put':{'key':'k','value':'76'}}");
 
         assertThat(ProtoJson.of(put)).isEqualTo(json);
         assertThat(ProtoJson.parse(KvModule.SCHEMA.call(), json)).isEqualTo(put);
@@ -89,5 +89,22 @@ class ProtoJsonTest {
 
         assertThat(json.toString().length()).isLessThan(1 << 20);
         assertThat(json.textValue()).isEqualTo(HexFormat.of().formatHex(result.toByteArray()));
+    }
+
+    @Test
+    void bytesAreHexUnderEitherNameOfAFieldAndTextIsUnchanged() {
+        Message delete = ProtoJson.parse(KvModule.SCHEMA.call(), read("{'delete':{'key':'abcd','if_value':'ABCD'}}"));
+
+        assertThat(ProtoJson.of(delete)).isEqualTo(read("{'delete':{'key':'abcd','ifValue':'abcd'}}"));
+    }
+
+    @Test
+    void noOtherSpellingOfBytesIsAccepted() {
+        for (String wrong : List.of("'dg=='", "'0x76'", "'767'", "7676", "true", "['7676']")) {
+            assertThatIllegalArgumentException()
+                    .as(wrong)
+                    .isThrownBy(() -> ProtoJson.parse(KvModule.SCHEMA.call(), read("{'put':{'value':" + wrong + "}}")))
+                    .withMessageStartingWith("value must be ");
+        }
     }
 }

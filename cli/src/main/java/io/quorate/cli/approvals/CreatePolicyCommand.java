@@ -5,7 +5,6 @@ import io.quorate.chain.module.Names;
 import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Approver;
 import io.quorate.client.Policy;
@@ -123,7 +122,7 @@ final class CreatePolicyCommand implements Callable<Integer> {
                         minGroups.or(() -> base.map(Policy::minGroups)).orElse(groups.size()),
                         perGroup.or(() -> base.map(Policy::perGroup)).orElse(1),
                         base.flatMap(Policy::trusted)));
-        String json = CliJson.pretty(policy.toJson());
+        String json = policy.toJson().toPrettyString();
         if (addTo.isPresent()) {
             Path file = addTo.get();
             FileErrors.explain("cannot write " + file, () -> Files.writeString(file, json + "\n"));

@@ -9,7 +9,6 @@ import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CredentialOptions;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
 import io.quorate.crypto.signature.PublicKey;
@@ -161,7 +160,7 @@ public final class ForensicsCommand implements Callable<Integer> {
             if (json) {
                 ObjectNode answer = json(report, genesis, pinned);
                 conflicting.forEach(answer.putArray("contradictTrusted")::add);
-                terminal.print(CliJson.pretty(answer));
+                terminal.print(answer.toPrettyString());
             } else {
                 text(report, genesis).forEach(terminal::print);
                 conflicting.forEach(name -> terminal.print(name + " has a different block at the trusted height."));

@@ -1,6 +1,5 @@
 package io.quorate.cli.audit;
 
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ConsistencyOptions;
@@ -16,7 +15,6 @@ import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -39,10 +37,10 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  quorate receipt --decision upgrade-7 --out receipt.json",
-            "  quorate receipt --key colour > receipt.json",
-            "  quorate receipt --table escrow/holds --key acme/order-1 --out payout.json",
-            "  quorate receipt --tx ID --expiry 2026-11-30T21:00:00Z --out never.json"
+            "  quorate receipt --decision upgrade-7 --out decision.receipt",
+            "  quorate receipt --key colour > colour.receipt",
+            "  quorate receipt --table escrow/holds --key acme/order-1 --out payout.receipt",
+            "  quorate receipt --tx ID --expiry 2026-11-30T21:00:00Z --out never.receipt"
         })
 public final class ReceiptCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -50,11 +48,8 @@ public final class ReceiptCommand implements Callable<Integer> {
     @Mixin
     private final Subject subject = new Subject();
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Write to this file instead of printing.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Write to this file instead of standard output.")
     private Optional<Path> out = Optional.empty();
-
-    @Option(names = "--protobuf", description = "Use the compact binary format. Requires --out.")
-    private boolean protobuf;
 
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
@@ -145,11 +140,12 @@ public final class ReceiptCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (protobuf && out.isEmpty()) {
-            throw OperatorException.usage("--protobuf requires --out FILE: the output is binary");
-        }
+
         Optional<Pin> pin = trusted.pin();
         About given = subject.about();
+        if (out.isEmpty() && terminal.interactive()) {
+            throw OperatorException.usage("a receipt is binary: specify --out FILE, or redirect the output");
+        }
         RpcClient rpc = node.client();
         About about = completed(given, rpc);
         Receipt receipt =
@@ -159,9 +155,9 @@ public final class ReceiptCommand implements Callable<Integer> {
                     "the node's receipt does not include the trusted block: check --trusted; if it is"
                             + " correct, try another node");
         }
-        byte[] bytes = protobuf ? StoredForms.encode(receipt) : ReceiptJson.write(receipt);
+        byte[] bytes = StoredForms.encode(receipt);
         if (out.isEmpty()) {
-            terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
+            terminal.out().writeBytes(bytes);
             terminal.out().flush();
             return 0;
         }

@@ -6,7 +6,6 @@ import io.quorate.api.rpc.DecisionJson;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.terminal.ApprovalText;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Approval;
@@ -22,7 +21,7 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
 
     void print(Outcome outcome) {
         if (json) {
-            terminal.print(CliJson.pretty(described(outcome)));
+            terminal.print(described(outcome).toPrettyString());
             return;
         }
         show(outcome);
@@ -52,8 +51,9 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
             outcome = ((Approval.Unproven) approval).refusal();
         }
         if (json) {
-            terminal.print(CliJson.pretty(members.<ObjectNode>set("votes", ApprovalText.votes(approval))
-                    .setAll(described(outcome))));
+            terminal.print(members.<ObjectNode>set("votes", ApprovalText.votes(approval))
+                    .setAll(described(outcome))
+                    .toPrettyString());
             return;
         }
         terminal.show(verdict);

@@ -1,6 +1,5 @@
 package io.quorate.cli.audit;
 
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.cli.options.ExpectationOptions;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.PolicyOption;
@@ -18,6 +17,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -40,14 +40,14 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  quorate verify receipt.json --chain genesis.json",
-            "  quorate verify receipt.json --chain genesis.json --policy policy.json --decision acme/release-7 --file app.tar.gz",
+            "  quorate verify decision.receipt --chain genesis.json",
+            "  quorate verify decision.receipt --chain genesis.json --policy policy.json --decision acme/release-7 --file app.tar.gz",
             "  quorate verify --base-path /var/lib/quorate --chain genesis.json"
         })
 public final class VerifyCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The receipt, in JSON or protobuf.")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The receipt file.")
     private Optional<Path> file = Optional.empty();
 
     @Option(
@@ -145,7 +145,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private static byte[] bytes(Path file) {
         try {
-            return SmallFile.read(file, ReceiptJson.MAX_BYTES);
+            return SmallFile.read(file, Receipt.MAX_BYTES_WITH_PARTS);
         } catch (NoSuchFileException e) {
             throw OperatorException.usage("no such file: " + file);
         } catch (IOException e) {

@@ -2,7 +2,6 @@ package io.quorate.cli.decisions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.text.Durations;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Names;
@@ -20,6 +19,7 @@ import io.quorate.client.Approval;
 import io.quorate.client.Policy;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -240,7 +240,7 @@ public final class GateCommand implements Callable<Integer> {
 
     private void write(Receipt receipt) {
         file.ifPresent(path -> {
-            FileErrors.explain("cannot write " + path, () -> Files.write(path, ReceiptJson.write(receipt)));
+            FileErrors.explain("cannot write " + path, () -> Files.write(path, StoredForms.encode(receipt)));
             progress("wrote " + path + " as of block " + receipt.proven().height());
         });
     }

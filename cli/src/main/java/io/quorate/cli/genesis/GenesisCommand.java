@@ -6,7 +6,6 @@ import io.quorate.api.json.Json;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.cli.options.MemberFileOption;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -131,7 +130,7 @@ public record GenesisCommand(Terminal terminal) {
                     .put("quorum", total.leastQuorum().units())
                     .put("toleratedByzantine", total.toleratedByzantine().units());
             node.setAll(GenesisFormat.tree(genesis).retain("validators", "staking", "modules", "restart"));
-            terminal.print(CliJson.pretty(node));
+            terminal.print(node.toPrettyString());
             return 0;
         }
         GenesisText.lines(genesis).forEach(terminal::print);

@@ -3,7 +3,6 @@ package io.quorate.cli.keys;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.options.Rounds;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.keystore.KeyDescription;
@@ -138,7 +137,7 @@ record ProtectionCommand(Terminal terminal) {
                     Path file) {
         options.requireJournal();
         ProtectionFile history = options.history();
-        String json = CliJson.pretty(history.toJson()) + "\n";
+        String json = history.toJson().toPrettyString() + "\n";
         FileErrors.explain("cannot write " + file, () -> Files.writeString(file, json, StandardOpenOption.CREATE_NEW));
         terminal.print("exported the signing history up to round " + history.highest() + " to " + file
                 + ": do not start this node again; if you do, stop it and export again");

@@ -1,7 +1,6 @@
 package io.quorate.cli.options;
 
 import io.quorate.api.json.Json;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
@@ -28,6 +27,6 @@ public final class JsonFiles {
         }
         FileErrors.explain(
                 "cannot write " + file,
-                () -> Files.writeString(file, CliJson.pretty(Json.of(content)) + "\n", StandardOpenOption.CREATE_NEW));
+                () -> Files.writeString(file, Json.of(content).toPrettyString() + "\n", StandardOpenOption.CREATE_NEW));
     }
 }

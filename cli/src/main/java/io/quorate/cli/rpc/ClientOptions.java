@@ -2,7 +2,6 @@ package io.quorate.cli.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +24,7 @@ public final class ClientOptions {
 
     public boolean printed(JsonNode node, Terminal terminal) {
         if (json) {
-            terminal.print(CliJson.pretty(node));
+            terminal.print(node.toPrettyString());
         }
         return json;
     }

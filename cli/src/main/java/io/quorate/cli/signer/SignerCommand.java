@@ -3,7 +3,6 @@ package io.quorate.cli.signer;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.options.Rounds;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -104,7 +103,7 @@ public final class SignerCommand {
             ObjectNode shown = Json.object().put("peerId", home.peerId().text());
             ObjectNode keys = shown.putObject("keys");
             home.names().forEach(name -> keys.put(name, home.publicKey(name).toHex()));
-            terminal.print(CliJson.pretty(shown));
+            terminal.print(shown.toPrettyString());
         } else {
             terminal.print("peer id: " + home.peerId());
             for (String name : home.names()) {

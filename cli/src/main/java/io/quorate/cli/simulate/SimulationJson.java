@@ -3,7 +3,6 @@ package io.quorate.cli.simulate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.report.RoundSummary;
@@ -27,7 +26,7 @@ final class SimulationJson {
         ArrayNode rounds = report.putArray("rounds");
         summaries.forEach(roundSummary -> rounds.add(round(roundSummary)));
         report.set("outcome", outcome(runResult));
-        report.set("detected", CliJson.mapper().valueToTree(suspects));
+        report.set("detected", suspects(suspects));
         return report;
     }
 
@@ -35,7 +34,7 @@ final class SimulationJson {
         VotingPower total = new VotingPower(scenario.totalPower());
         ObjectNode node = Json.object();
         node.put("nodes", scenario.nodes());
-        node.set("powers", CliJson.mapper().valueToTree(scenario.powers()));
+        scenario.powers().forEach(node.putArray("powers")::add);
         ArrayNode faultyNodes = node.putArray("faulty");
         for (ByzantineValidator byzantineValidator : scenario.faulty()) {
             ObjectNode faultyNode = faultyNodes.addObject().put("node", byzantineValidator.node());
@@ -55,7 +54,7 @@ final class SimulationJson {
                 .put("epoch", roundSummary.epoch())
                 .put("view", roundSummary.view());
         node.put("leader", roundSummary.leader());
-        node.set("proposals", CliJson.mapper().valueToTree(roundSummary.proposals()));
+        roundSummary.proposals().forEach(node.putArray("proposals")::add);
         ArrayNode votes = node.putArray("votes");
         for (Ballot ballot : roundSummary.ballots()) {
             votes.addObject()
@@ -78,7 +77,7 @@ final class SimulationJson {
         } else {
             node.put("result", "open");
         }
-        node.set("detected", CliJson.mapper().valueToTree(roundSummary.detected()));
+        node.set("detected", suspects(roundSummary.detected()));
         return node;
     }
 
@@ -95,8 +94,8 @@ final class SimulationJson {
         node.put("height", runResult.height()).put("heightAtHeal", runResult.heightAtHeal());
         node.put("transactions", runResult.transactions()).put("messages", runResult.messages());
         node.put("crashes", runResult.crashes()).put("virtualMicros", runResult.virtualMicros());
-        node.set("accused", CliJson.mapper().valueToTree(runResult.accused()));
-        node.set("punished", CliJson.mapper().valueToTree(runResult.punished()));
+        runResult.accused().forEach(node.putArray("accused")::add);
+        runResult.punished().forEach(node.putArray("punished")::add);
         runResult
                 .forensics()
                 .ifPresent(report -> node.putObject("forensics")
@@ -104,5 +103,16 @@ final class SimulationJson {
                         .put("namesAThird", report.implicatesOneThird()));
         node.put("fingerprint", String.format(Locale.ROOT, "%016x", runResult.fingerprint()));
         return node;
+    }
+
+    private static ArrayNode suspects(List<Suspect> suspects) {
+        ArrayNode array = Json.array();
+        for (Suspect suspect : suspects) {
+            array.addObject()
+                    .put("node", suspect.node())
+                    .put("reason", suspect.reason())
+                    .put("proven", suspect.proven());
+        }
+        return array;
     }
 }

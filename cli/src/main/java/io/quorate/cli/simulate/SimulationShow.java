@@ -1,6 +1,5 @@
 package io.quorate.cli.simulate;
 
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.FileErrors;
 import io.quorate.simulator.Simulation;
@@ -77,7 +76,8 @@ record SimulationShow(Terminal terminal, Scenario scenario, ModuleSetup modules,
         diagram.ifPresent(drawn -> FileErrors.explain(
                 "cannot write to " + html.orElseThrow(), () -> Files.writeString(html.orElseThrow(), drawn.html())));
         if (style.json()) {
-            terminal.print(CliJson.pretty(SimulationJson.report(scenario, summaries, runResult, narrator.suspects())));
+            terminal.print(SimulationJson.report(scenario, summaries, runResult, narrator.suspects())
+                    .toPrettyString());
         } else {
             text.footer(runResult, narrator.suspects()).forEach(terminal::print);
         }

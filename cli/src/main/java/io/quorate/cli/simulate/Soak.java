@@ -3,7 +3,6 @@ package io.quorate.cli.simulate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
@@ -97,7 +96,7 @@ final class Soak {
         self[0] = fleet;
         fleet.run(firstSeed, jobs, condition);
         if (json) {
-            terminal.print(CliJson.pretty(report(fleet, firstSeed)));
+            terminal.print(report(fleet, firstSeed).toPrettyString());
         } else {
             terminal.print(line(fleet, start));
             terminal.print("Seeds " + firstSeed + " to " + (firstSeed + fleet.runs() - 1) + ", each " + views

@@ -45,7 +45,8 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
             arity = "2..*",
             paramLabel = "MODULE JSON",
             hideParamSyntax = true,
-            description = "A module's name, and its call message in Protobuf's JSON mapping. May be repeated.")
+            description =
+                    "A module's name, and its call message in Protobuf's JSON mapping with bytes in hex. May be repeated.")
     private List<String> words = List.of();
 
     @Mixin

@@ -24,7 +24,10 @@ public final class QueryCommand extends ClientCommand<ModuleAnswers.Answered> {
     @Parameters(index = "0", paramLabel = "MODULE", description = "The module's name.")
     private String module = "";
 
-    @Parameters(index = "1", paramLabel = "JSON", description = "Its query message, in Protobuf's JSON mapping.")
+    @Parameters(
+            index = "1",
+            paramLabel = "JSON",
+            description = "Its query message, in Protobuf's JSON mapping with bytes in hex.")
     private String json = "";
 
     @Mixin

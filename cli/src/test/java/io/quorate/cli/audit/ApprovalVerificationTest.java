@@ -140,13 +140,13 @@ class ApprovalVerificationTest {
     }
 
     private void fetch() {
-        assertThat(run("receipt --out DIR/receipt.json --decision " + topic + node())
+        assertThat(run("receipt --out DIR/decision.receipt --decision " + topic + node())
                         .status())
                 .isZero();
     }
 
     private CommandResult verify(String options) {
-        return run("verify DIR/receipt.json --decision " + topic + trust() + options);
+        return run("verify DIR/decision.receipt --decision " + topic + trust() + options);
     }
 
     private CommandResult gate(String options) {
@@ -209,7 +209,7 @@ class ApprovalVerificationTest {
         writePolicy(3, approvers);
         open(approvers, Optional.of(REQUEST));
         vote("approve", approvers.toArray(String[]::new));
-        assertThat(gate("--file DIR/app.tar.gz --receipt DIR/receipt.json").out())
+        assertThat(gate("--file DIR/app.tar.gz --receipt DIR/decision.receipt").out())
                 .startsWith("PASSED");
 
         send(InstanceKeyRules.revokeAsStolen("alice/victim", Optional.empty()));

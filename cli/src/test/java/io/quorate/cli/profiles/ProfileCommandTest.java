@@ -73,10 +73,10 @@ class ProfileCommandTest {
             output("instance register bob");
             assertThat(output("vote --decision alice/lunch --value pizza --total-instances 1"))
                     .contains("decided: \"pizza\"");
-            CommandResult gate = run("gate alice/lunch --expect pizza --any-rules --receipt DIR/receipt.json");
+            CommandResult gate = run("gate alice/lunch --expect pizza --any-rules --receipt DIR/decision.receipt");
             assertThat(gate.out()).contains("(proven from genesis only)");
             assertThat(gate.err()).contains("verifying against " + cluster.genesisFile() + ", from profile \"work\"");
-            output("verify DIR/receipt.json");
+            output("verify DIR/decision.receipt");
 
             assertThat(error("kv get lunch --rpc " + url.replaceFirst("/?$", "/other")))
                     .contains("the token and authority of profile \"work\" in FILE are used only for its own URLs");

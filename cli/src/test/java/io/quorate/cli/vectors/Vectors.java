@@ -66,9 +66,7 @@ public final class Vectors {
 
     /** The content of a case's receipt file. */
     public static byte[] receipt(JsonNode vector) {
-        return vector.has("receiptHex")
-                ? bytes(vector, "receiptHex")
-                : text(vector, "receiptText").getBytes(UTF_8);
+        return bytes(vector, "receiptHex");
     }
 
     public Genesis genesis(String name) {

@@ -50,7 +50,7 @@ public final class TextFile {
     }
 
     /** Whether the bytes begin with a byte order mark. No Protobuf message does. */
-    public static boolean hasMark(byte[] bytes) {
+    private static boolean hasMark(byte[] bytes) {
         return isUtf16(bytes) || startsWith(bytes, UTF_8_MARK);
     }
 

@@ -69,7 +69,7 @@ public final class RequestsTarget implements FuzzTarget {
         List<String> bodies = new ArrayList<>(List.of(
                 "[" + request("chain.head []") + "," + request("kv.get ['k']") + "]",
                 request("module.query {'module':'kv','query':{'key':'k'}}"),
-                request("module.call {'module':'kv','call':{'put':{'key':'k','value':'dg=='}}}"),
+                request("module.call {'module':'kv','call':{'put':{'key':'k','value':'76'}}}"),
                 request("tx.submit ['"
                         + HexFormat.of().formatHex(GoldenSeeds.of("transaction").get(0)) + "']")));
         for (String line : Files.readAllLines(Path.of("../node/src/test/resources/rpc/answers.txt"))) {

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 
 /**
@@ -16,14 +17,14 @@ public sealed interface RpcAnswer<T> {
      * @param errorData data of the error that replaces a result which is too long. Calls that changed something say here what
      *     they changed.
      */
-    record Result<T>(T value, Runnable onUnsent, Map<String, Object> errorData) implements RpcAnswer<T> {
+    record Result<T>(T value, Runnable onUnsent, Map<String, JsonNode> errorData) implements RpcAnswer<T> {
         /** A result that can be dropped without consequences. */
         public Result(T value) {
             this(value, () -> {}, Map.of());
         }
 
         /** A result with data for the error that may replace it. */
-        public Result(T value, Map<String, Object> errorData) {
+        public Result(T value, Map<String, JsonNode> errorData) {
             this(value, () -> {}, errorData);
         }
     }

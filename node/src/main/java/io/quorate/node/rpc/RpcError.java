@@ -1,6 +1,10 @@
 package io.quorate.node.rpc;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import java.util.LinkedHashMap;
@@ -10,19 +14,31 @@ import java.util.Optional;
 /**
  * The error that a failed call returns to its caller.
  *
- * @param data details under stable names; the values are strings, numbers or JSON
+ * @param data details under stable names
  */
-public record RpcError(ErrorCode code, String message, Map<String, Object> data) {
+public record RpcError(ErrorCode code, String message, Map<String, JsonNode> data) {
     /** An error without {@code data}. */
     public static RpcError of(ErrorCode code, String message) {
         return new RpcError(code, message, Map.of());
     }
 
     /** A copy with one more member of {@code data}. */
-    public RpcError with(String name, Object value) {
-        Map<String, Object> more = new LinkedHashMap<>(data);
+    public RpcError with(String name, JsonNode value) {
+        Map<String, JsonNode> more = new LinkedHashMap<>(data);
         more.put(name, value);
         return new RpcError(code, message, more);
+    }
+
+    public RpcError with(String name, String value) {
+        return with(name, TextNode.valueOf(value));
+    }
+
+    public RpcError with(String name, long value) {
+        return with(name, LongNode.valueOf(value));
+    }
+
+    public RpcError with(String name, boolean value) {
+        return with(name, BooleanNode.valueOf(value));
     }
 
     /** The error object of JSON-RPC. */
@@ -35,7 +51,7 @@ public record RpcError(ErrorCode code, String message, Map<String, Object> data)
     /** The data as a JSON object, if there is any. */
     public Optional<ObjectNode> details() {
         ObjectNode details = Json.object();
-        data.forEach((name, value) -> details.putPOJO(name, value));
+        details.setAll(data);
         return Optional.of(details).filter(any -> !data.isEmpty());
     }
 

@@ -11,7 +11,6 @@ import com.google.protobuf.Int64Value;
 import com.google.protobuf.StringValue;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.chain.ModuleSchemas;
@@ -21,9 +20,9 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Receipt;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -153,15 +152,18 @@ class ModuleRpcTest {
     void aReceiptOfAnEntryProvesNoOtherTableKeyOrValue() throws Exception {
         OfflineVerifier verifier = new OfflineVerifier(GenesisFormat.read(cluster.genesisFile()));
         Receipt receipt = client.receipt(new About.TableEntry(CounterModule.COUNTS, "step"), Optional.empty());
-        String text = new String(ReceiptJson.write(receipt), StandardCharsets.UTF_8);
+        Receipt.Entry entry = (Receipt.Entry) receipt.claim();
+        byte[] otherValue = Int64Value.of(2).toByteArray();
 
-        assertThat(verifier.verify(ReceiptJson.write(receipt), Optional.empty()))
+        assertThat(verifier.verify(StoredForms.encode(receipt), Optional.empty()))
                 .isInstanceOf(Outcome.Proven.class);
-        for (String forged : List.of(
-                text.replace("counter/counts", "counter/other"),
-                text.replace("\"step\"", "\"stop\""),
-                text.replace("\"0801\"", "\"0802\""))) {
-            assertThat(verifier.verify(forged.getBytes(StandardCharsets.UTF_8), Optional.empty()))
+        for (Receipt.Entry claim : List.of(
+                new Receipt.Entry("counter/other", entry.name(), entry.value(), entry.proof()),
+                new Receipt.Entry(entry.kind(), "stop", entry.value(), entry.proof()),
+                new Receipt.Entry(entry.kind(), entry.name(), Optional.of(otherValue), entry.proof()))) {
+            Receipt forged =
+                    new Receipt(receipt.checkpoint(), receipt.steps(), receipt.descent(), claim, receipt.seal());
+            assertThat(verifier.verify(forged.sealed(StoredForms.seal(forged)), Optional.empty()))
                     .isInstanceOf(Outcome.Unproven.class);
         }
     }

@@ -1,6 +1,8 @@
 package io.quorate.node.rpc.builtin;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.json.Doc;
+import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.BuiltInAnswers.BatchResult;
 import io.quorate.api.rpc.BuiltInAnswers.VoteError;
@@ -124,7 +126,11 @@ final class VoteMethods {
                 .flatMap(result -> result.vote().txId().stream())
                 .map(TransactionId::toString)
                 .toList();
-        return new RpcAnswer.Result<>(new BatchResult(results), Map.of("txIds", ids));
+        return new RpcAnswer.Result<>(
+                new BatchResult(results),
+                Map.of(
+                        "txIds",
+                        Json.array().addAll(ids.stream().map(TextNode::valueOf).toList())));
     }
 
     private static Voted votedOf(Outcome outcome) {

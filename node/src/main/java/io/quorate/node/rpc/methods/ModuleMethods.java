@@ -32,7 +32,7 @@ import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods {@code module.*}: calls and queries of any module, in Protobuf's JSON mapping. */
+/** The methods {@code module.*}: calls and queries of any module, in Protobuf's JSON mapping with bytes in hex. */
 record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedCalls calls) {
     @RpcFunction(value = "module.list", scope = Scope.READ)
     @Doc("The modules of the chain, with their schemas.")

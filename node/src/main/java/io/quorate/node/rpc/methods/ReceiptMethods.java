@@ -5,9 +5,8 @@ import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ModuleNames;
 import io.quorate.api.receipt.ReceiptEntries;
-import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
 import io.quorate.api.rpc.ChainAnswers.KeyProof;
-import io.quorate.api.rpc.ChainAnswers.ReceiptForm;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.Table;
@@ -64,7 +63,7 @@ final class ReceiptMethods {
     @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the"
             + " absence of a decision (with its electors and votes) or key, the result of a final transaction or, given its expiry, that a"
             + " transaction never executed. Specify exactly one of decision, key and tx.")
-    CompletableFuture<RpcAnswer<ReceiptForm>> receipt(
+    CompletableFuture<RpcAnswer<EncodedReceipt>> receipt(
             @Doc("the decision's topic") @Values(min = 1, max = 256) Optional<String> decision,
             @Doc("the key, of the key-value store or of a table") @Values(max = Table.MAX_KEY_BYTES)
                     Optional<String> key,
@@ -115,13 +114,13 @@ final class ReceiptMethods {
                 limited((state, asOf) -> build(state.height(), entries.claim(kind, name, state), from)));
     }
 
-    private StateReads.Query<ReceiptForm> limited(StateReads.Query<Receipt> receipt) {
+    private StateReads.Query<EncodedReceipt> limited(StateReads.Query<Receipt> receipt) {
         return (state, asOf) -> {
             if (!permits.tryAcquire()) {
                 throw busy();
             }
             try {
-                return Json.parse(ReceiptJson.tree(receipt.of(state, asOf)), ReceiptForm.class);
+                return EncodedReceipt.of(receipt.of(state, asOf));
             } finally {
                 permits.release();
             }

@@ -1,5 +1,8 @@
 package io.quorate.node.rpc.methods;
 
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
@@ -234,7 +237,13 @@ public final class SignedCalls {
         if (outcome instanceof Executed done) {
             return new RpcAnswer.Result<>(
                     result.apply(done),
-                    Map.of("txId", done.id().toString(), "height", done.height().number(), "final", true));
+                    Map.of(
+                            "txId",
+                            TextNode.valueOf(done.id().toString()),
+                            "height",
+                            LongNode.valueOf(done.height().number()),
+                            "final",
+                            BooleanNode.TRUE));
         }
         return new RpcAnswer.Failure<>(
                 outcome instanceof Failed failed ? failed.error() : RpcError.of(ErrorCode.OVERLOADED, OPEN_CIRCUIT));

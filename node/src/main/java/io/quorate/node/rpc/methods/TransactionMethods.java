@@ -1,5 +1,7 @@
 package io.quorate.node.rpc.methods;
 
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
@@ -211,7 +213,11 @@ final class TransactionMethods {
     private static CompletableFuture<RpcAnswer<Report>> answer(Report report) {
         return CompletableFuture.completedFuture(new RpcAnswer.Result<>(
                 report,
-                Map.of("txId", report.id().toString(), "final", report.status() == TransactionStatus.EXECUTED)));
+                Map.of(
+                        "txId",
+                        TextNode.valueOf(report.id().toString()),
+                        "final",
+                        BooleanNode.valueOf(report.status() == TransactionStatus.EXECUTED))));
     }
 
     private Report reportOf(TransactionId id, FinalTransaction found) {

@@ -1,4 +1,4 @@
-package io.quorate.api.receipt;
+package io.quorate.api.rpc;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
@@ -9,7 +9,7 @@ import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of a transaction as JSON, in receipts and in RPC responses. */
+/** The result of a transaction in RPC responses. */
 public record ResultJson(
         @Doc("whether it succeeded") boolean ok,
 

@@ -105,11 +105,11 @@ class CitationTest {
         String source = """
                 /**
                  * See consensus.md,
-                 * Relay and Fetch. */
+                 * Repair. */
                 // consensus.md, Blocks and
                 // execution: why
-                // consensus.md, Relay, which is why
-                // consensus.md, Relay and Nonsense
+                // consensus.md, Repair, which is why
+                // consensus.md, Repair and Nonsense
                 // consensus.md, Relays
                 // consensus.md tells
                 """;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Finds comments that cite pages in {@code docs/}: {@code consensus.md, Notarize},
- * {@code consensus.md, Relay and Fetch}, or only a page. A citation can continue on the next line.
+ * {@code consensus.md, Repair}, or only a page. A citation can continue on the next line.
  */
 final class Citations {
     private static final Pattern PAGE = Pattern.compile("\\b([a-z][a-z-]*\\.md)\\b(,\\s+(?=[A-Z]))?");

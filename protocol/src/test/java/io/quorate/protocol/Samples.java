@@ -20,7 +20,6 @@ import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -233,9 +232,6 @@ public final class Samples {
                 round(),
                 new Height(number()),
                 Round.of(number(), number()),
-                Stream.generate(this::viewHoldings)
-                        .limit(random.nextInt(Status.MAX_VIEWS + 1))
-                        .toList(),
                 signers(),
                 Stream.generate(this::voteHoldings)
                         .limit(random.nextInt(Status.MAX_DISSENT + 1))
@@ -246,17 +242,7 @@ public final class Samples {
         return new VoteHoldings(subject(), signers());
     }
 
-    private ViewHoldings viewHoldings() {
-        return new ViewHoldings(
-                new View(number()),
-                random.nextBoolean(),
-                random.nextBoolean(),
-                random.nextBoolean(),
-                random.nextBoolean(),
-                Stream.generate(this::voteHoldings)
-                        .limit(random.nextInt(ViewHoldings.MAX_VOTES + 1))
-                        .toList());
-    }
+
 
     /** One piece of evidence of each kind. */
     public List<Evidence> evidence() {

@@ -114,7 +114,7 @@ final class ConsensusAttacks {
         Round finalizedRound =
                 new Round(round.epoch(), new View(Math.max(0, round.view().number() - 2)));
         return new Message.StatusMessage(
-                new Status(round, finalized, finalizedRound, List.of(), Signers.none(view.setSize())));
+                new Status(round, finalized, finalizedRound, Signers.none(view.setSize())));
     }
 
     private Optional<Block> overheardBlock() {

@@ -141,7 +141,7 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
         if (tactics.contains(Tactic.SERVE_UNWANTED_BLOCKS) && message instanceof Message.StatusMessage sent) {
             Status real = sent.status();
             return new Message.StatusMessage(
-                    new Status(real.round(), FALSE_HEIGHT, real.finalizedRound(), real.views(), real.connected()));
+                    new Status(real.round(), FALSE_HEIGHT, real.finalizedRound(), real.connected()));
         }
         return message;
     }

@@ -583,7 +583,7 @@ class HostilePeerTest {
                                 .reason())
                         .isEqualTo("incompatible protocol versions. The peer uses "
                                 + (i < 2 ? "an unknown handshake format" : "version 1")
-                                + ", this node version 2: run the same release of quorate on both");
+                                + ", this node version 3: run the same release of quorate on both");
             }
             assertThat(alice.faults()).isEmpty();
         }

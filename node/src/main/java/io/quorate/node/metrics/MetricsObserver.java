@@ -36,7 +36,7 @@ import java.util.function.LongSupplier;
  * proposals and transactions.
  */
 public final class MetricsObserver implements Observer {
-    /** A time without finality counts as a standstill from this length on (consensus.md, Standstill). */
+    /** A time without finality counts as a standstill from this length on. */
     private static final Duration STANDSTILL = Duration.ofSeconds(10);
 
     /** How many rounds late a vote may arrive before it counts as missing. */

@@ -69,7 +69,7 @@ import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Status.ViewHoldings;
+import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Subject;

@@ -10,7 +10,6 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.View;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PeerHeightsTest {
@@ -20,7 +19,7 @@ class PeerHeightsTest {
 
     private static Message status(long height) {
         return new Message.StatusMessage(
-                new Status(Round.GENESIS, new Height(height), Round.GENESIS, List.of(), Signers.none(1)));
+                new Status(Round.GENESIS, new Height(height), Round.GENESIS, Signers.none(1)));
     }
 
     @Test

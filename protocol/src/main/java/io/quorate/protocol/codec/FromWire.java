@@ -19,7 +19,6 @@ import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -172,20 +171,11 @@ final class FromWire {
                 round(wire.getRound()),
                 new Height(wire.getFinalizedHeight()),
                 round(wire.getFinalizedRound()),
-                wire.getViewsList().stream().map(FromWire::viewHoldings).toList(),
                 signers(wire.getConnected()),
                 wire.getDissentList().stream().map(FromWire::voteHoldings).toList());
     }
 
-    private static ViewHoldings viewHoldings(Wire.ViewHoldings wire) {
-        return new ViewHoldings(
-                new View(wire.getView()),
-                wire.getNotarized(),
-                wire.getNullified(),
-                wire.getFinalized(),
-                wire.getHasBlock(),
-                wire.getVotesList().stream().map(FromWire::voteHoldings).toList());
-    }
+
 
     private static VoteHoldings voteHoldings(Wire.VoteHoldings wire) {
         require(wire.hasSubject() && wire.hasVoters(), "held votes have no subject or no voters");

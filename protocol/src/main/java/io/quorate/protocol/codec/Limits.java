@@ -13,7 +13,6 @@ import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 
@@ -185,14 +184,12 @@ public final class Limits {
         return field(subject()) + field(signers());
     }
 
-    int viewHoldings() {
-        return 5 * NUMBER + ViewHoldings.MAX_VOTES * field(voteHoldings());
-    }
+
 
     private int status() {
         return 2 * field(round())
                 + NUMBER
-                + Status.MAX_VIEWS * field(viewHoldings())
+                
                 + field(signers())
                 + Status.MAX_DISSENT * field(voteHoldings());
     }

@@ -14,7 +14,6 @@ import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -150,23 +149,14 @@ final class ToWire {
                 .setRound(round(status.round()))
                 .setFinalizedHeight(status.finalizedHeight().number())
                 .setFinalizedRound(round(status.finalizedRound()))
-                .addAllViews(status.views().stream().map(ToWire::viewHoldings).toList())
+                
                 .setConnected(signers(status.connected()))
                 .addAllDissent(
                         status.dissent().stream().map(ToWire::voteHoldings).toList())
                 .build();
     }
 
-    private static Wire.ViewHoldings viewHoldings(ViewHoldings holdings) {
-        return Wire.ViewHoldings.newBuilder()
-                .setView(holdings.view().number())
-                .setNotarized(holdings.notarized())
-                .setNullified(holdings.nullified())
-                .setFinalized(holdings.finalized())
-                .setHasBlock(holdings.hasBlock())
-                .addAllVotes(holdings.votes().stream().map(ToWire::voteHoldings).toList())
-                .build();
-    }
+
 
     private static Wire.VoteHoldings voteHoldings(VoteHoldings holdings) {
         return Wire.VoteHoldings.newBuilder()

@@ -11,7 +11,6 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 
@@ -35,9 +34,7 @@ final class WireFields {
                 .list(limits.validators(), limits.signatureBytes(), "Certificate.signatures")
                 .list(limits.transactions(), limits.evidenceTransaction(), "Block.transactions")
                 .list(Limits.MAX_FORWARDED, limits.evidenceTransaction(), "Transactions.transactions")
-                .list(Status.MAX_VIEWS, "Status.views")
                 .list(Status.MAX_DISSENT, "Status.dissent")
-                .list(ViewHoldings.MAX_VOTES, "ViewHoldings.votes")
                 .list(HistoryAnswer.MAX_VOTES, "HistoryResponse.votes")
                 .list(Limits.MAX_PATH, Hash.SIZE, "InvalidTransaction.siblings")
                 .list(ValidatorSet.LIMIT, "ValidatorSet.validators")

@@ -506,10 +506,7 @@ public final class Consensus {
             dirty = true;
         }
 
-        @Override
-        public void onRepeat() {
-            repeat();
-        }
+
     }
 
     /** Does the periodic work: it improves epoch proofs, and asks again for blocks that a finalization needs. */
@@ -736,11 +733,7 @@ public final class Consensus {
         }
         // The reason is recorded first, because this vote may complete the nullification that reports it.
         state.recordNullifyReason(reason.get());
-        if (!cast(state, Subject.nullify(epoch.round()))) {
-            return false;
-        }
-        pacemaker.scheduleResend(epoch.round(state.view()));
-        return true;
+        return cast(state, Subject.nullify(epoch.round()));
     }
 
     private void castFinalize(ViewState state, Certificate notarization) {
@@ -824,17 +817,16 @@ public final class Consensus {
             record(certified.certificate());
         } else if (subject.kind() == VoteKind.NOTARIZE
                 && !subject.view().isBefore(epoch.current())
-                && !subject.view().isAfter(epoch.current().next())
-                && !tree.holds(subject.block())
-                && isProposed(state, subject)
-                && !effects.isFinal(subject.block())) {
-            // consensus.md, Fetch: a notarize vote for a missing block shows that the proposal may not reach this
-            // replica, so the block is requested. Later views do not count, or one validator could have blocks
-            // downloaded for the whole window.
-            effects.requestBlock(subject.block(), Optional.of(vote.validator()));
-        }
-        return true;
-    }
+                && !subject.view().isAfter(epoch.current().next())) {
+// Later views do not count, or one validator could have blocks downloaded for the whole window.
+requestProposal(state, vote); } return true; }
+
+/** Requests what is missing of the proposal for which a validator has voted, since it may not reach this replica. */
+private void requestProposal(ViewState state, Vote vote) {
+Subject subject = vote.subject();
+if (!state.tally().voters(VoteKind.NOTARIZE).contains(epoch.leader(state.view()))) { effects.requestProposal(subject.round(), vote.validator()); }
+// consensus.md, Wanted blocks: a block that arrives by id is verified, so one vote is not enough to request it.
+if (!tree.holds(subject.block()) && isProposed(state, subject) && !effects.isFinal(subject.block())) { effects.requestBlock(subject.block(), Optional.of(vote.validator())); } }
 
     /** Returns whether the leader has proposed a block: its own vote shows that, and so does the vote of an honest validator. */
     private boolean isProposed(ViewState state, Subject subject) {
@@ -923,9 +915,7 @@ public final class Consensus {
         Round round = epoch.round();
         dirty = true;
         pacemaker.begin(epoch, highestFinalization(), parentWork(), now);
-        if (epoch.view(round.view()).sent(VoteKind.NULLIFY)) {
-            pacemaker.scheduleResend(round);
-        }
+        
         if (effects.enter(round, epoch.leader(round.view()), entry, inFlight(), now)) {
             startTimers();
         } else if (hasTransactionsInFlight()) {
@@ -946,7 +936,7 @@ public final class Consensus {
     }
 
     /** Returns the view of the highest known finalization, whether its blocks are here or not. */
-    private View highestFinalization() {
+    public View highestFinalization() {
         return finalizer
                 .target()
                 .map(Certificate::view)
@@ -958,16 +948,7 @@ public final class Consensus {
         return inFlight().stream().anyMatch(block -> !block.transactions().isEmpty());
     }
 
-    private void repeat() {
-        // consensus.md, Repeat: the view cannot end while nullify votes are lost, and a peer that missed the entry
-        // certificate has not even entered it.
-        ViewState state = epoch.view(epoch.current());
-        if (state.sent(VoteKind.NULLIFY)) {
-            Optional.ofNullable(state.own().get(VoteKind.NULLIFY)).ifPresent(effects::resend);
-            entry.ifPresent(effects::resend);
-            pacemaker.scheduleResend(epoch.round());
-        }
-    }
+
 
     private void addBlock(CheckedBlock checked) {
         if (checked.isOverLimits()) {

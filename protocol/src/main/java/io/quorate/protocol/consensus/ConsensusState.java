@@ -1,5 +1,6 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
@@ -8,7 +9,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Status.ViewHoldings;
+import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
@@ -70,7 +71,10 @@ public final class ConsensusState {
         return entry;
     }
 
-    /** Returns the highest finalized block. */
+    /** Returns the proposal of the current view, if this replica has voted for it. */
+public Optional<Proposal> proposal() { return epoch.known(epoch.current()).filter(state -> state.own().containsKey(VoteKind.NOTARIZE)).flatMap(ViewState::proposal); }
+
+/** Returns the highest finalized block. */
     public Block head() {
         return tree.head();
     }
@@ -115,28 +119,33 @@ public final class ConsensusState {
         return epoch.certificates(view);
     }
 
-    /** Returns the held certificates from the view of the highest finalization on, lowest view first. */
-    public List<Certificate> certificates() {
-        return certificatesFrom(epoch.finalized());
-    }
+
 
     /** Returns the held certificates from the highest {@linkplain #closed closed} view on, lowest view first. */
     public List<Certificate> recentCertificates() {
-        return certificatesFrom(epoch.closed());
-    }
-
-    private List<Certificate> certificatesFrom(View view) {
-        return epoch.from(view).stream()
+        return epoch.from(epoch.closed()).stream()
                 .flatMap(state -> epoch.certificates(state.view()).stream())
                 .toList();
     }
 
-    /** Returns this replica's own votes above the highest finalization, lowest view first. */
-    public List<Vote> ownVotes() {
-        return epoch.undecided().stream()
-                .flatMap(state -> state.own().values().stream())
-                .toList();
-    }
+/** Returns this replica's votes in the current view, after its finalize of the previous view if that has no certificate. */
+public List<Vote> openVotes() {
+ List<Vote> votes = new ArrayList<>();
+ previousView().filter(state -> state.certificate(VoteKind.FINALIZE).isEmpty()).map(state -> state.own().get(VoteKind.FINALIZE)).ifPresent(votes::add);
+ epoch.known(epoch.current()).ifPresent(state -> votes.addAll(state.own().values()));
+ return votes; }
+
+/** Returns whether a vote of this replica shows its peers that it has entered the current view. */
+public boolean hasShownViewByVote() {
+ return previousView().filter(state -> state.own().containsKey(VoteKind.FINALIZE)).isPresent() || epoch.known(epoch.current()).filter(state -> !state.own().isEmpty()).isPresent(); }
+
+private Optional<ViewState> previousView() { return epoch.current().isAfter(View.ZERO) ? epoch.known(epoch.current().plus(-1)) : Optional.empty(); }
+
+/** Returns whether validators are voting in the current view, or should be because its leader timer has expired. */
+public boolean awaitsVotes() { Phase phase = phase(); return phase == Phase.VOTING || phase == Phase.PROPOSING; }
+
+/** Returns whether this node can execute the blocks of the current epoch. If not, it requests nothing. */
+public boolean isSupported() { return epoch.isSupported(); }
 
     /** Returns the held votes of a view of this epoch. */
     public List<Vote> votes(View view) {
@@ -204,7 +213,7 @@ public final class ConsensusState {
         if (epoch.current().number() == 0) {
             return Phase.IDLE;
         }
-        Optional<ViewState> before = epoch.known(epoch.current().plus(-1));
+        Optional<ViewState> before = previousView();
         Optional<ViewState> current = epoch.known(epoch.current());
         if (current.map(state -> state.proposal().isPresent()
                         || state.sent(VoteKind.NULLIFY)

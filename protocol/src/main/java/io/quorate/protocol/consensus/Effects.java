@@ -61,17 +61,17 @@ public interface Effects {
     /** Persists a block that is not final, because this replica votes for it or holds a certificate of it. */
     void store(Block block);
 
-    /**
-     * Reports the first proposal of a view. It is relayed to the next leader, who must build on it, unless that
-     * leader's vote shows that it has the block.
-     */
-    void seen(Proposal proposal, ValidatorIndex nextLeader);
+/** Reports the first proposal of a view. */
+void seen(Proposal proposal);
 
     /** Arms a timer. */
     void arm(Timer timer, Duration delay);
 
     /** Requests certificates of a round, first from {@code likely} if given. Repeated calls are cheap. */
     void requestCertificates(Round round, Optional<ValidatorIndex> likely);
+
+/** Requests the proposal of a round, first from a validator that has voted for it. */
+void requestProposal(Round round, ValidatorIndex voter);
 
     /** Requests a block, first from {@code likely} if given. Repeated calls are cheap. */
     void requestBlock(BlockId block, Optional<ValidatorIndex> likely);

@@ -181,8 +181,5 @@ final class Pacemaker {
         recheckArmed = false;
     }
 
-    /** Schedules the retransmission of a round's messages. */
-    void scheduleResend(Round of) {
-        effects.arm(new Timer.Repeat(of), policy.retry());
-    }
+
 }

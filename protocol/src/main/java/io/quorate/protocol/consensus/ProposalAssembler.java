@@ -52,7 +52,7 @@ final class ProposalAssembler {
             } else if (state.view().equals(epoch.current())) {
                 tree.keep(block.id(), state.view(), BlockTree.Reason.PROPOSED);
             }
-            effects.seen(proposal, epoch.leader(state.view().next()));
+            effects.seen(proposal);
         });
         return held.isPresent();
     }

@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 
 /**
- * Computes all timeouts from Delta. See consensus.md, Timers, Idle, Relay and Repeat.
+ * Computes all timeouts from Delta. See consensus.md, Timers and Idle.
  *
  * @param delta the assumed bound on delivery once the network is stable
  */
@@ -67,15 +67,9 @@ public record TimeoutPolicy(Duration delta) {
         return delta.dividedBy(2);
     }
 
-    /** Returns the interval at which a replica repeats its messages in a view: Delta. */
-    public Duration retry() {
-        return delta;
-    }
 
-    /** Returns the delay before a certificate is relayed: Delta/4. */
-    public Duration relay() {
-        return delta.dividedBy(4);
-    }
+
+
 
     /** Returns {@code factor * Delta * 1.5^k}, rounded down to a nanosecond and capped at {@link #MAX_TIMEOUT}. */
     private Duration scaled(int factor, long k) {

@@ -1,18 +1,15 @@
 package io.quorate.protocol.gossip;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.VoteKind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -23,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The connected peers, with their last status and the certificates that each is known to hold. */
+/** The connected peers, and what each has shown of its progress. See consensus.md, What peers have shown. */
 public final class Peers {
     private final TreeMap<PeerId, Peer> peers = new TreeMap<>();
     /** The peers that have proved a consensus key, by that key. */
@@ -39,11 +36,9 @@ public final class Peers {
 
     private static final class Peer {
         private final Optional<PublicKey> validator;
-        private final RecentSubjects knownCertificates = new RecentSubjects();
-        private final RecentSubjects finalizeVotes = new RecentSubjects();
+        
         private Optional<Status> status = Optional.empty();
-        private long statuses;
-        private Round highest = Round.GENESIS;
+        private Progress progress = Progress.NONE;
         private Optional<ValidatorSet> indexedBy = Optional.empty();
         private Optional<ValidatorIndex> index = Optional.empty();
         private Optional<Epoch> fullyConnectedIn = Optional.empty();
@@ -144,54 +139,25 @@ public final class Peers {
         Peer peer = peers.get(id);
         if (peer != null) {
             peer.status = Optional.of(status);
-            peer.statuses++;
+            
             awaitingStatus.remove(id);
             boolean all = status.connected().count() == status.connected().setSize();
             setFullyConnected(peer, all ? Optional.of(status.round().epoch()) : Optional.empty());
-            raise(peer, status.round());
+            peer.progress = peer.progress.max(Progress.in(status.round(), status.finalizedRound()));
         }
     }
 
-    /** Records that a peer holds a certificate, because it has sent it. */
-    public void recordHasCertificate(PeerId id, Subject certificate) {
-        Peer peer = peers.get(id);
-        if (peer != null) {
-            peer.knownCertificates.add(certificate);
-        }
-    }
 
-    /**
-     * Records what a peer's own vote reveals: it has reached the vote's round, and if it votes to finalize, it holds
-     * the notarization.
-     */
-    public void recordOwnVote(PeerId id, Subject subject) {
-        Peer peer = peers.get(id);
-        if (peer != null) {
-            raise(peer, subject.round());
-            if (subject.kind() == VoteKind.FINALIZE) {
-                peer.finalizeVotes.add(subject);
-            }
-        }
-    }
 
-    /** Returns whether every validator but {@code self} has sent its own finalize vote for a subject. */
-    boolean haveAllVoted(Subject finalize, ValidatorSet set, ValidatorIndex self) {
-        BitSet voters = new BitSet();
-        voters.set(self.number());
-        for (Peer peer : peers.values()) {
-            Optional<ValidatorIndex> index = peer.index(set);
-            if (index.isPresent() && peer.finalizeVotes.contains(finalize)) {
-                voters.set(index.get().number());
-            }
-        }
-        return voters.cardinality() == set.size();
-    }
+/** Records what a peer's own vote shows. */
+void record(PeerId id, Subject vote) { Peer peer = peers.get(id); if (peer != null) { peer.progress = peer.progress.max(Progress.shownBy(vote)); } }
 
-    private static void raise(Peer peer, Round round) {
-        if (round.isAfter(peer.highest)) {
-            peer.highest = round;
-        }
-    }
+/** Returns the furthest progress that a peer has shown on its connection. */
+Progress progress(PeerId id) { Peer peer = peers.get(id); return peer == null ? Progress.NONE : peer.progress; }
+
+
+
+
 
     /** Returns the last status of a peer. */
     public Optional<Status> status(PeerId id) {
@@ -199,11 +165,7 @@ public final class Peers {
         return peer == null ? Optional.empty() : peer.status;
     }
 
-    /** Returns the number of statuses that a peer has sent on its connection. */
-    long statusCount(PeerId id) {
-        Peer peer = peers.get(id);
-        return peer == null ? 0 : peer.statuses;
-    }
+
 
     /** Returns the finalized height in a peer's last status. */
     public Height finalizedHeight(PeerId id) {
@@ -241,50 +203,13 @@ public final class Peers {
         return Optional.empty();
     }
 
-    /** Returns whether a peer has no use for a certificate, because it holds the certificate or has left its view. */
-    public boolean hasOrIsPast(PeerId id, Certificate certificate) {
-        // consensus.md, Relay: a peer in a later view still needs a finalization, because it may have advanced on the
-        // notarization alone.
-        Peer peer = peers.get(id);
-        boolean finalization = certificate.kind() == VoteKind.FINALIZE;
-        if (peer == null || (!finalization && peer.highest.isAfter(certificate.round()))) {
-            return true;
-        }
-        // The lists are searched last, since the checks before are cheaper and usually sufficient.
-        return peer.status
-                        .filter(status -> showsCertificate(status, certificate))
-                        .isPresent()
-                || (certificate.kind() == VoteKind.NOTARIZE
-                        && peer.finalizeVotes.contains(certificate.subject().as(VoteKind.FINALIZE)))
-                || peer.knownCertificates.contains(certificate.subject());
-    }
 
-    private static boolean showsCertificate(Status status, Certificate certificate) {
-        if (!certificate.round().isAfter(status.finalizedRound())) {
-            return true;
-        }
-        return status.round().epoch().equals(certificate.round().epoch())
-                && status.views().stream()
-                        .filter(view -> view.view().equals(certificate.view()))
-                        .anyMatch(view -> has(view, certificate.kind()));
-    }
 
-    static boolean has(ViewHoldings view, VoteKind kind) {
-        return switch (kind) {
-            case NOTARIZE -> view.notarized();
-            case NULLIFY -> view.nullified();
-            case FINALIZE -> view.finalized();
-        };
-    }
 
-    /** Returns all peers. Those that have left a round come first, because they should hold its certificates. */
-    public List<PeerId> likelyToHold(Round round) {
-        List<PeerId> likely = new ArrayList<>();
-        List<PeerId> others = new ArrayList<>();
-        peers.forEach((id, peer) -> (peer.highest.isAfter(round) ? likely : others).add(id));
-        likely.addAll(others);
-        return likely;
-    }
+
+
+
+
 
     /** Returns the peers that do not report a direct connection to a validator. */
     public List<PeerId> notConnectedTo(ValidatorIndex author, ValidatorSet set, Round round) {

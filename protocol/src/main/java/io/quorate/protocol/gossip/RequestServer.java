@@ -1,5 +1,7 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
@@ -14,17 +16,15 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Vote;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers the statuses of peers, and their requests for votes and single blocks (network.md, Serving). A peer that has used
+ * Answers the requests of peers for votes and single blocks (network.md, Serving). A peer that has used
  * up its share gets no answer, and asks another.
  */
 public final class RequestServer {
-    /** The answer to a status may have dozens of messages and need a sync, which are paid for after it is prepared. */
-    private static final long MIN_STATUS_NANOS = 1_000_000;
+
 
     private final PeerLimits limits;
     private final Network network;
@@ -32,10 +32,10 @@ public final class RequestServer {
     private final Consensus consensus;
 
     private final SentBlocks sentBlocks;
-    private final StatusGossip statusGossip;
+
     private final ServingRates rates;
-    private Round roundAtTick = Round.GENESIS;
-    private boolean settled;
+
+
 
     /** Creates a server that answers from {@code store} and {@code consensus} through {@code network}. */
     public RequestServer(
@@ -43,8 +43,7 @@ public final class RequestServer {
             Network network,
             BlockStore store,
             Consensus consensus,
-            SentBlocks sentBlocks,
-            StatusGossip statusGossip) {
+            SentBlocks sentBlocks) {
 
         this.limits = limits;
         this.network = network;
@@ -52,41 +51,16 @@ public final class RequestServer {
         this.consensus = consensus;
         this.sentBlocks = sentBlocks;
         this.rates = new ServingRates(limits.tree());
-        this.statusGossip = statusGossip;
+        
     }
 
-    /** Notes whether the view has lasted since the previous call. The calls are further apart if Delta is long. */
-    public void onRepairTick() {
-        Round round = consensus.state().round();
-        settled = round.equals(roundAtTick);
-        roundAtTick = round;
-    }
 
-    /**
-     * Answers a status with the votes and certificates that the peer lacks.
-     *
-     * @param newest the highest finalization held
-     */
-    public void onStatus(PeerId from, Status status, Optional<Certificate> newest) {
-        ResourceScope scope = limits.sender(from);
-        if (rates.waitNanos(scope) == 0) {
-            rates.answer(scope, MIN_STATUS_NANOS, () -> answerStatus(from, status, newest));
-        }
-    }
 
-    private void answerStatus(PeerId from, Status status, Optional<Certificate> newest) {
-        // consensus.md, Evidence: the status lists odd votes that the peer holds. A vote that contradicts one of them
-        // completes the evidence there.
-        for (Vote vote : consensus.conflictingVotes(status.dissent())) {
-            answer(from, new Message.VoteMessage(vote));
-        }
-        ConsensusState state = consensus.state();
-        // Missing votes are sent only if the view has lasted for a whole repair tick. Before that they are probably
-        // still in transit.
-        boolean still = settled && state.round().equals(roundAtTick);
-        statusGossip.answer(
-                from, message -> answer(from, message), status, state, () -> boundary(state), newest, still);
-    }
+/** Answers a status with the votes that contradict its dissent, which complete evidence there (consensus.md, Evidence). */
+public void onStatus(PeerId from, Status status) { if (!status.dissent().isEmpty()) { withinShare(from, () -> consensus.conflictingVotes(status.dissent()).forEach(vote -> answer(from, new Message.VoteMessage(vote)))); } }
+
+/** Sends a certificate that a peer seems to lack. It counts as an answer, since any peer can pretend to lack it. */
+void offer(PeerId to, Certificate certificate) { withinShare(to, () -> answer(to, new Message.CertificateMessage(certificate))); }
 
     /** Returns the finalization of the previous epoch's last block. */
     private Optional<Certificate> boundary(ConsensusState state) {
@@ -109,7 +83,10 @@ public final class RequestServer {
         List<Certificate> certificates = state.certificates(round.view());
         certificates.forEach(certificate -> answer(from, new Message.CertificateMessage(certificate)));
         if (certificates.isEmpty()) {
-            state.votes(round.view()).forEach(vote -> answer(from, new Message.VoteMessage(vote)));
+            // A short block comes with its leader's vote, which spares a peer that lacks it a second request.
+Optional<Proposal> proposal = state.proposal().filter(held -> !SentBlocks.isLarge(held.block()));
+for (Vote vote : state.votes(round.view())) { boolean withBlock = proposal.isPresent() && proposal.get().vote().equals(vote);
+answer(from, withBlock ? new Message.ProposalMessage(proposal.get(), Optional.empty()) : new Message.VoteMessage(vote)); }
         }
     }
 

@@ -1,13 +1,15 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.Status;
 import java.util.Optional;
-
+import io.quorate.protocol.types.PeerId;
+import java.time.Duration;
+import io.quorate.protocol.types.Round;
+import java.util.List;
 /**
- * Decides which peers get a periodic status. While all validators vote in every view, their votes tell each other
- * what a status would, and most periods pass without one. See network.md, Gossip.
+ * Decides when this replica sends its periodic status, and to which peers. Validators that keep up learn nearly the same
+ * from each other's votes, so they get few statuses. See network.md, Status. Not thread-safe.
  */
 public final class StatusSchedule {
     /** Every peer gets a status at least once in this many periods. */
@@ -18,6 +20,7 @@ public final class StatusSchedule {
 
     private final Peers peers;
     private Optional<Status> previous = Optional.empty();
+    private int ticksLeft;
     private int periods;
 
     /** Creates the schedule of a replica with these peers. */
@@ -25,39 +28,40 @@ public final class StatusSchedule {
         this.peers = peers;
     }
 
-    /**
-     * Counts a period, and returns whether all peers get this status.
-     *
-     * @param steady whether all validators, this replica among them, have voted for the recent finalizations
-     */
-    public boolean isDueForAll(Status status, boolean steady) {
-        periods++;
-        boolean due = !steady
-                || periods >= MAX_PERIODS
-                || previous.map(before -> tellsSomething(status, before)).orElse(true);
-        previous = Optional.of(status);
-        if (due) {
-            periods = 0;
+    /** Returns the length of a period in ticks of 250 ms. It is half a second for each started second of Delta. */
+    public static int periodTicks(Duration delta) {
+        return 2 * (int) (delta.minusNanos(1).toSeconds() + 1);
+    }
+
+    /** Counts a tick, and returns whether it ends a period. */
+    public boolean onTick(Duration delta) {
+        ticksLeft = Math.min(ticksLeft, periodTicks(delta)) - 1;
+        if (ticksLeft > 0) {
+            return false;
         }
-        return due;
+        ticksLeft = periodTicks(delta);
+        return true;
     }
 
-    private static boolean tellsSomething(Status status, Status before) {
-        boolean stalled = status.finalizedRound().equals(before.finalizedRound())
-                && (status.round().view().isAfter(status.finalizedRound().view().next())
-                        || status.views().stream()
-                                .anyMatch(view -> !view.votes().isEmpty()));
-        return stalled
-                || lags(status)
-                || !status.dissent().isEmpty()
-                || !status.connected().equals(before.connected())
-                || !status.round().epoch().equals(before.round().epoch());
+    /** Returns the peers that get this status at the end of a period. */
+    public List<PeerId> receivers(Status status, ValidatorSet set) {
+        Optional<Status> before = previous;
+        previous = Optional.of(status);
+        periods++;
+        if (before.isEmpty() || periods >= MAX_PERIODS || tellsMoreThanVotes(status, before.get())) {
+            periods = 0;
+            return peers.all();
+        }
+        Progress lastPeriod = Progress.in(before.get().round(), Round.GENESIS);
+        return peers.all().stream()
+                .filter(peer -> peers.validator(peer, set).isEmpty()
+                        || lastPeriod.isAheadOf(peers.progress(peer))
+                        || peers.status(peer).map(StatusSchedule::lags).orElse(true))
+                .toList();
     }
 
-    /** Returns whether a peer gets a status in every period, because it casts no votes or may have to catch up. */
-    public boolean isAlwaysDue(PeerId peer, ValidatorSet set) {
-        return peers.validator(peer, set).isEmpty()
-                || peers.status(peer).map(StatusSchedule::lags).orElse(true);
+    private static boolean tellsMoreThanVotes(Status status, Status before) {
+        return lags(status) || !status.dissent().isEmpty() || !status.connected().equals(before.connected());
     }
 
     private static boolean lags(Status status) {

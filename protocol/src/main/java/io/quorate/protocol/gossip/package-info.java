@@ -7,17 +7,14 @@
  * asked first. The terms of the protocol are explained in the package {@code consensus}.
  *
  * <pre>
- *   Peers          the connected peers, and what each is known to hold
- *   Relay          announces certificates, and sends them and proposals to peers that may lack them
- *   AnnouncedCertificates  requests the certificates that others have announced
+ *   Peers          the connected peers, and what each has shown
+ *   Resolver       requests missing votes, certificates and blocks, from one peer at a time
+ *   Repair         runs the resolver's timer, and rebroadcasts while nothing moves
  *   Forwarder      sends transactions and evidence, within the budget of each link
  *   SentBlocks     keeps a large block from being sent twice to a peer in a short time
  *   Reputation     decides what a fault costs a peer; unlike the others it is thread-safe
  *   HistoryRelay   forwards the history requests of starting validators, and the responses
- *   Fetcher        requests missing blocks and certificates, from one peer after another
- *   StatusGossip   builds this replica's status, and answers those of peers
  *   StatusSchedule decides which peers get a periodic status
- *   Standstill     repeats messages when nothing becomes final
  *   CatchUp        downloads finalized blocks by height when peers are ahead
  *   RequestServer  answers the requests of peers
  * </pre>

@@ -130,8 +130,8 @@ public sealed interface Input {
          * with the next tick at the latest.
          */
         public boolean isUrgent() {
-            // In an idle network most messages are statuses, and their answers can wait. A status that announces a
-            // missing certificate cannot (consensus.md, Relay).
+            // In an idle network most messages are statuses, which can wait. A status that shows a
+            // missing certificate cannot (consensus.md, Repair).
             return !isRepeated() && !(known && message instanceof Message.StatusMessage);
         }
 

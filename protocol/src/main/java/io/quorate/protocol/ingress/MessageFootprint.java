@@ -68,11 +68,7 @@ public final class MessageFootprint {
         };
     }
 
-    private static long bytes(Status status) {
-        long subjects = status.dissent().size()
-                + status.views().stream().mapToLong(view -> view.votes().size()).sum();
-        return MESSAGE_BYTES + (status.views().size() + subjects) * VOTE_BYTES;
-    }
+private static long bytes(Status status) { return MESSAGE_BYTES + (long) status.dissent().size() * VOTE_BYTES; }
 
     private static long bytes(Evidence evidence) {
         if (evidence instanceof Evidence.InvalidTransaction invalid) {

@@ -20,16 +20,12 @@ public final class ServingRates {
 
     /** Prepares an answer, and charges a scope for the time that passes, also while it waits for the disk. */
     public void answer(ResourceScope scope, Runnable answer) {
-        answer(scope, MIN_ANSWER_NANOS, answer);
-    }
-
-    /** Does the same for an answer that costs at least {@code minNanos}. */
-    public void answer(ResourceScope scope, long minNanos, Runnable answer) {
+        
         long begin = time.nanos();
         try {
             answer.run();
         } finally {
-            time.charge(scope, Math.max(minNanos, time.nanos() - begin));
+            time.charge(scope, Math.max(MIN_ANSWER_NANOS, time.nanos() - begin));
         }
     }
 

@@ -11,9 +11,7 @@ public sealed interface Timer {
     interface Visitor {
         void onRound(OfRound timer);
 
-        void onRelay();
-
-        void onFetch();
+        void onRepair();
 
         void onContinue();
 
@@ -30,7 +28,7 @@ public sealed interface Timer {
 
         void onGrace();
 
-        void onRepeat();
+        
 
         void onRecheck();
     }
@@ -81,13 +79,7 @@ public sealed interface Timer {
         }
     }
 
-    /** Time to repeat this replica's messages of the round. */
-    record Repeat(Round round) implements OfRound {
-        @Override
-        public void accept(RoundVisitor visitor) {
-            visitor.onRepeat();
-        }
-    }
+
 
     /** Time to check a proposal again whose block time was ahead of the clock. */
     record Recheck(Round round) implements OfRound {
@@ -97,21 +89,10 @@ public sealed interface Timer {
         }
     }
 
-    /** Time to forward certificates and proposals to peers that may lack them. */
-    record Relay() implements Timer {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onRelay();
-        }
-    }
 
-    /** Time to request missing blocks and certificates again. */
-    record Fetch() implements Timer {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.onFetch();
-        }
-    }
+
+/** Time to request what is missing, and to rebroadcast if nothing has moved. */
+record Repair() implements Timer { @Override public void accept(Visitor visitor) { visitor.onRepair(); } }
 
     /** Armed without delay when there are more final blocks than one step may commit. */
     record Continue() implements Timer {

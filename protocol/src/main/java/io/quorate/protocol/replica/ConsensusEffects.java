@@ -3,9 +3,8 @@ package io.quorate.protocol.replica;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.consensus.Effects;
-import io.quorate.protocol.gossip.Fetcher;
+import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.gossip.Peers;
-import io.quorate.protocol.gossip.Relay;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
@@ -75,7 +74,7 @@ final class ConsensusEffects implements Effects {
 
     /**
      * A proposal carries its entry certificate only if the signatures are no longer than this. Most peers have formed
-     * that certificate themselves, and the others get it by relay. See consensus.md, Propose.
+     * that certificate themselves, and the others request it. See consensus.md, Propose.
      */
     private static final int MAX_ENTRY_BYTES = 48 * 1024;
 
@@ -94,14 +93,14 @@ final class ConsensusEffects implements Effects {
     private final VoteSigner voteSigner;
     private final Outbox outbox;
     private final Peers peers;
-    private final Relay relay;
-    private final Fetcher fetcher;
+    
+    private final Resolver resolver;
     private final TransactionPool pool;
     private final EvidenceGossip evidenceGossip;
     private EpochRules rules;
     private EpochSets sets;
     private ValidatorSet current;
-    private Optional<Certificate> newest;
+    
     private Optional<Round> compactedAt = Optional.empty();
     private Optional<Epoch> silencedIn = Optional.empty();
     /** The size of the blocks written since the journal was last compacted. */
@@ -119,12 +118,12 @@ final class ConsensusEffects implements Effects {
             EpochRules rules,
             Outbox outbox,
             Peers peers,
-            Relay relay,
-            Fetcher fetcher,
+            
+            Resolver resolver,
             TransactionPool pool,
             EvidenceGossip evidenceGossip,
             EpochSets sets,
-            Optional<Certificate> newest,
+            
             Supplier<ConsensusState> state) {
         this.replicaPorts = replicaPorts;
         this.observer = replicaPorts.observer();
@@ -135,13 +134,13 @@ final class ConsensusEffects implements Effects {
         this.voteSigner = new VoteSigner(signer, journal, safetyRules);
         this.outbox = outbox;
         this.peers = peers;
-        this.relay = relay;
-        this.fetcher = fetcher;
+        
+        this.resolver = resolver;
         this.pool = pool;
         this.evidenceGossip = evidenceGossip;
         this.sets = sets;
         this.current = sets.get(sets.latest()).orElseThrow();
-        this.newest = newest;
+        
         this.state = state;
     }
 
@@ -252,9 +251,7 @@ final class ConsensusEffects implements Effects {
         return sets;
     }
 
-    Optional<Certificate> newest() {
-        return newest;
-    }
+
 
     // ---- effects
 
@@ -267,7 +264,7 @@ final class ConsensusEffects implements Effects {
     public boolean cast(Subject subject, Consumer<Vote> signed) {
         return sign(subject, Optional.empty(), vote -> {
             outbox.broadcast(new Message.VoteMessage(vote));
-            relay.onOwnVote(subject);
+            
             outbox.afterSync(() -> observer.cast(vote));
             signed.accept(vote);
         });
@@ -277,7 +274,7 @@ final class ConsensusEffects implements Effects {
     public boolean propose(Block block, Subject subject, Optional<Certificate> entry, Consumer<Vote> signed) {
         return sign(subject, Optional.of(block.header()), vote -> {
             resend(new Proposal(block, vote), entry);
-            relay.onOwnVote(subject);
+            
             outbox.afterSync(() -> observer.proposed(subject.round(), vote.validator(), block));
             outbox.afterSync(() -> observer.cast(vote));
             signed.accept(vote);
@@ -346,8 +343,7 @@ final class ConsensusEffects implements Effects {
             outbox.requireSync();
         }
         keep(certificate);
-        relay.add(certificate);
-        fetcher.obtained(certificate.round());
+        resolver.obtained(certificate.subject());
         observer.certified(certificate);
     }
 
@@ -371,8 +367,7 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void seen(Proposal proposal, ValidatorIndex nextLeader) {
-        relay.add(proposal, nextLeader);
+    public void seen(Proposal proposal) { resolver.obtained(proposal.round());
         observer.proposed(proposal.round(), proposal.vote().validator(), proposal.block());
     }
 
@@ -383,15 +378,17 @@ final class ConsensusEffects implements Effects {
 
     @Override
     public void requestCertificates(Round round, Optional<ValidatorIndex> likely) {
-        fetcher.requestCertificates(round, likely.flatMap(this::peer));
+        resolver.requestCertificates(round, likely.flatMap(this::peer));
     }
 
     @Override
     public void requestBlock(BlockId block, Optional<ValidatorIndex> likely) {
-        fetcher.requestBlock(block, state.get().round(), likely.flatMap(this::peer));
+        resolver.requestBlock(block, state.get().round(), likely.flatMap(this::peer));
     }
 
-    private Optional<PeerId> peer(ValidatorIndex validator) {
+    @Override public void requestProposal(Round round, ValidatorIndex voter) { resolver.requestProposal(round, peer(voter)); }
+
+private Optional<PeerId> peer(ValidatorIndex validator) {
         return peers.of(validator, current);
     }
 
@@ -449,8 +446,7 @@ final class ConsensusEffects implements Effects {
         rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), genesis);
         sets = sets.with(start.epoch(), start.set(), rules.parameters().limits());
         current = start.set();
-        relay.setDelta(rules.parameters().delta());
-        fetcher.setDelta(rules.parameters().delta());
+        
     }
 
     /** Records that all entries of the journal have been restored. */
@@ -481,9 +477,9 @@ final class ConsensusEffects implements Effects {
 
     @Override
     public void decided(Certificate finalization) {
-        newest = Optional.of(finalization);
+        
         raiseFloor(finalization.round());
-        fetcher.forgetUpTo(finalization.round());
+        resolver.forgetUpTo(finalization.round());
     }
 
     @Override

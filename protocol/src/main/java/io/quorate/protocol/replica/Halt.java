@@ -17,11 +17,8 @@ import java.util.TreeSet;
  * height.
  */
 final class Halt {
-    /**
-     * The number of repair ticks to wait after a quorum has reported the height. This replica sends its status in every
-     * second one.
-     */
-    private static final int LINGER_TICKS = 8;
+/** The number of periodic statuses that this replica sends after a quorum has reported the height. */
+private static final int LAST_STATUSES = 4;
 
     private final Optional<Height> height;
     /**
@@ -30,7 +27,7 @@ final class Halt {
      */
     private final TreeSet<PublicKey> reported = new TreeSet<>();
 
-    private int ticks;
+    private int statuses;
 
     Halt(Optional<Height> height) {
         this.height = height;
@@ -48,13 +45,13 @@ final class Halt {
         }
     }
 
-    /** Counts a repair tick, after this replica's status was sent. Returns true once, when the replica may be stopped. */
-    boolean onRepairTick(ConsensusState state) {
+    /** Counts a periodic status of this replica. Returns true once, when the replica may be stopped. */
+    boolean onStatusSent(ConsensusState state) {
         if (!isAt(state.head().height()) || !hasQuorum(state)) {
             return false;
         }
-        ticks = Math.min(ticks + 1, LINGER_TICKS + 1);
-        return ticks == LINGER_TICKS;
+        statuses = Math.min(statuses + 1, LAST_STATUSES + 1);
+        return statuses == LAST_STATUSES;
     }
 
     boolean isAt(Height head) {

@@ -1,19 +1,16 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.protocol.gossip.Repair;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.consensus.ConsensusState;
-import io.quorate.protocol.gossip.Announcement;
 import io.quorate.protocol.gossip.CatchUp;
-import io.quorate.protocol.gossip.Fetcher;
+import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
-import io.quorate.protocol.gossip.Relay;
 import io.quorate.protocol.gossip.RequestServer;
 import io.quorate.protocol.gossip.SentBlocks;
-import io.quorate.protocol.gossip.Standstill;
-import io.quorate.protocol.gossip.StatusGossip;
 import io.quorate.protocol.gossip.StatusSchedule;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.CheckedProposal;
@@ -65,7 +62,7 @@ public final class Replica implements Ingress.Knowledge {
     static final Duration TICK = Duration.ofMillis(250);
 
     static final int TICKS_PER_SECOND = 4;
-    private static final int STANDSTILL_TICKS = 10 * TICKS_PER_SECOND;
+
 
     /**
      * A peer that is no validator may supply a block only this far above the head. A block above a gap waits in memory
@@ -85,13 +82,13 @@ public final class Replica implements Ingress.Knowledge {
     private final CheckedJournal journal;
     private final Outbox outbox;
     private final Peers peers = new Peers();
-    private final Relay relay;
-    private final Relay.Holder holder = new RelayHolder();
+private final Repair repair;
+
     private final StatusSchedule statusSchedule = new StatusSchedule(peers);
     private final Forwarder forwarder;
-    private final Fetcher fetcher;
-    private final StatusGossip statusGossip;
-    private final Standstill standstill;
+    private final Resolver resolver;
+
+
     private final CatchUp catchUp;
     private final Halt halt;
     private final TransactionPool pool;
@@ -102,11 +99,10 @@ public final class Replica implements Ingress.Knowledge {
     private final KeyGuard keyGuard;
     private final RequestServer requests;
     private final List<PeerId> newPeers = new ArrayList<>();
-    private final RepairPace repairPace = new RepairPace();
+
     private BlockTime now = BlockTime.EPOCH;
 
-    /** Whether the last repair tick ended a period of the {@link StatusSchedule}, as every second one does. */
-    private boolean statusPeriodEnded;
+
 
     /**
      * Creates a replica. If the store is empty, the genesis block is written first.
@@ -116,9 +112,9 @@ public final class Replica implements Ingress.Knowledge {
     public Replica(ReplicaConfig config, ReplicaPorts replicaPorts, Verifier verifier) {
         this.replicaPorts = replicaPorts;
         this.verifier = verifier;
-        this.sentBlocks = new SentBlocks(replicaPorts.network(), () -> now, this::delta);
+        this.sentBlocks = new SentBlocks( () -> now, this::delta);
         this.journal = new CheckedJournal(replicaPorts.journal());
-        this.outbox = new Outbox(sentBlocks, journal);
+        this.outbox = new Outbox(replicaPorts.network(), journal);
         if (replicaPorts.store().head().isEmpty()) {
             if (config.genesis().restart().isPresent()) {
                 throw new IllegalStateException("the store lacks the state that the restarted chain begins with");
@@ -129,12 +125,7 @@ public final class Replica implements Ingress.Knowledge {
         EpochRules rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), config.genesis());
 
         this.halt = new Halt(config.haltHeight());
-        Duration delta = rules.parameters().delta();
-        this.relay = new Relay(peers, outbox, replicaPorts.timers(), () -> now, delta);
-        this.fetcher = new Fetcher(
-                peers, peer -> peers.validator(peer, set()).isPresent(), outbox, replicaPorts.timers(), delta);
-        this.statusGossip = new StatusGossip(peers, relay::isNew);
-        this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
+        this.resolver = new Resolver(peers, peer -> peers.validator(peer, set()).isPresent(), () -> state().self().map(ValidatorIndex::number).orElse(0), outbox);
         this.catchUp = new CatchUp(
                 peers,
                 outbox,
@@ -157,12 +148,10 @@ public final class Replica implements Ingress.Knowledge {
                 rules,
                 outbox,
                 peers,
-                relay,
-                fetcher,
+                resolver,
                 pool,
                 evidenceGossip,
                 sets,
-                finalization,
                 this::state);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
@@ -175,7 +164,8 @@ public final class Replica implements Ingress.Knowledge {
                 finalization);
         this.keyGuard = new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus);
         this.requests = new RequestServer(
-                replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks, statusGossip);
+                replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks);
+this.repair = new Repair(peers, resolver, requests, consensus, outbox, replicaPorts.timers());
     }
 
     /**
@@ -394,7 +384,7 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onNewCertificate(Content.NewCertificate content) {
-            onUnsolicitedCertificate(from, content.certificate());
+            onUnsolicitedCertificate( content.certificate());
         }
 
         @Override
@@ -415,7 +405,7 @@ public final class Replica implements Ingress.Knowledge {
                     content.block().value().block(),
                     content.finalization(),
                     byId,
-                    () -> addBlock(content.block()));
+                    () -> addBlock(from, content.block()));
         }
 
         @Override
@@ -479,8 +469,8 @@ public final class Replica implements Ingress.Knowledge {
 
     /** Ends a step: makes its journal entries durable, and then sends its messages. */
     private void end() {
-        catchUp.verifyWanted(fetcher::expects, replicaPorts.blockVerifier());
-        sendStatusToNewPeers();
+        catchUp.verifyWanted(resolver::expects, replicaPorts.blockVerifier());
+        sendStatusToNewPeers(); repair.endStep(delta());
         // network.md, Scheduling: the outbox is released twice, so that the votes of this step do not wait while
         // transactions are prepared for forwarding.
         release();
@@ -502,7 +492,7 @@ public final class Replica implements Ingress.Knowledge {
      */
     private void sendStatusToNewPeers() {
         if (!newPeers.isEmpty()) {
-            Message status = new Message.StatusMessage(statusGossip.of(state(), consensus.dissent()));
+            Message status = new Message.StatusMessage(repair.status( consensus.dissent()));
             newPeers.forEach(peer -> outbox.send(peer, status));
             newPeers.clear();
         }
@@ -542,7 +532,7 @@ public final class Replica implements Ingress.Knowledge {
                 .entry()
                 .filter(any -> proposal.known())
                 .ifPresent(entry -> onRepeatedCertificate(proposal.from(), entry));
-        verified.ifPresent(entry -> onUnsolicitedCertificate(proposal.from(), entry));
+        verified.ifPresent(this::onUnsolicitedCertificate);
     }
 
     private void onProposal(PeerId from, Verified<CheckedProposal> proposal) {
@@ -568,9 +558,9 @@ public final class Replica implements Ingress.Knowledge {
                             ? new Message.ProposalMessage(proposal.value().proposal(), Optional.empty())
                             : new Message.VoteMessage(vote));
         }
-        if (fetcher.expects(block.id())) {
+        if (resolver.expects(block.id())) {
             // This replica has requested the block, so it uses the block even if the proposal was of no use.
-            addBlock(Verified.trusted(proposal.value().block()));
+            addBlock(from, Verified.trusted(proposal.value().block()));
         }
     }
 
@@ -594,7 +584,7 @@ public final class Replica implements Ingress.Knowledge {
      * not been verified.
      *
      * <p>If its author's own node sent it, the connection vouches for it. It then counts as a heartbeat, and shows
-     * which certificates the author holds. A false claim affects only what this replica sends to that peer. The
+     * which certificates the author holds. A false claim causes only a request to that peer. The
      * signature is checked only if the vote contradicts a held one, or if {@link #isNeeded} says so.
      */
     private void onLateVote(PeerId from, Vote vote) {
@@ -606,7 +596,7 @@ public final class Replica implements Ingress.Knowledge {
         }
         peers.validator(from, set()).filter(vote.validator()::equals).ifPresent(author -> {
             consensus.onHeartbeat(author);
-            recordOwnVote(from, vote);
+            repair.onVote(from, vote.subject());
         });
         if (byAuthor) {
             outbox.afterStep(() -> replicaPorts.observer().heard(vote));
@@ -649,15 +639,11 @@ public final class Replica implements Ingress.Knowledge {
 
     // ---- forwarding, certificates, blocks, transactions and evidence
 
-    private void recordOwnVote(PeerId author, Vote vote) {
 
-        peers.recordOwnVote(author, vote.subject());
-        relay.onVote(author, vote.subject(), holder);
-    }
 
     private void recordAuthor(PeerId from, Vote vote) {
         if (isAuthor(from, vote)) {
-            recordOwnVote(from, vote);
+            repair.onVote(from, vote.subject());
         }
     }
 
@@ -684,18 +670,16 @@ public final class Replica implements Ingress.Knowledge {
             boolean silent =
                     peers.status(peer).isEmpty() && peers.validator(peer, set()).isEmpty();
             if (!peer.equals(from) && !(silent && message instanceof Message.ProposalMessage)) {
-                if (own) {
-                    outbox.send(peer, message);
-                } else {
-                    outbox.forward(peer, message);
-                }
+                // A peer that is being sent the block already joins it with the leader's vote.
+Message copy = message instanceof Message.ProposalMessage proposal && !sentBlocks.tryRecord(peer, proposal.proposal().block()) ? new Message.VoteMessage(vote) : message;
+if (own) { outbox.send(peer, copy); } else { outbox.forward(peer, copy); }
             }
         }
     }
 
-    private void onUnsolicitedCertificate(PeerId from, Verified<Certificate> certificate) {
+    private void onUnsolicitedCertificate( Verified<Certificate> certificate) {
         if (!isTooFarAhead(certificate.value())) {
-            onCertificate(from, certificate);
+            onCertificate( certificate);
         } else if (consensus.isNear(certificate.value().round())) {
             state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
         }
@@ -725,8 +709,8 @@ public final class Replica implements Ingress.Knowledge {
                 round, () -> catchUp.target(head().height(), set()).isPresent());
     }
 
-    private void onCertificate(PeerId from, Verified<Certificate> certificate) {
-        peers.recordHasCertificate(from, certificate.value().subject());
+    private void onCertificate( Verified<Certificate> certificate) {
+        
         state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
         consensus.onCertificate(certificate);
     }
@@ -736,7 +720,7 @@ public final class Replica implements Ingress.Knowledge {
      * copy may have other signers, whose votes may be evidence or improve an epoch proof.
      */
     private void onRepeatedCertificate(PeerId from, Certificate certificate) {
-        peers.recordHasCertificate(from, certificate.subject());
+        
         consensus.contradicting(certificate).forEach(vote -> onLateVote(from, vote));
         // consensus.md, Epoch proofs: valid votes are kept and the loop stops at the first invalid one, so a message
         // wastes at most one signature check.
@@ -755,7 +739,7 @@ public final class Replica implements Ingress.Knowledge {
         // A block that was requested by id need not be final. A peer claims finality only for a block that it sends for
         // a height.
         boolean byHeight = !byId && catchUp.expects(from, body);
-        if (!(byHeight || fetcher.expects(body.id())) || isTooFar(from, body)) {
+        if (!(byHeight || resolver.expects(body.id())) || isTooFar(from, body)) {
             return;
         }
         // The next block may be final only through a distant descendant. That finalization is kept however far ahead it
@@ -765,8 +749,8 @@ public final class Replica implements Ingress.Knowledge {
                 .filter(certificate -> (next && certificate.value().kind() == VoteKind.FINALIZE)
                         || certificate.value().subject().block().equals(body.id())
                         || !isTooFarAhead(certificate.value()))
-                .ifPresent(certificate -> onCertificate(from, certificate));
-        boolean named = fetcher.expects(body.id());
+                .ifPresent(this::onCertificate);
+        boolean named = resolver.expects(body.id());
         if (named) {
             use.run();
         } else if (byHeight) {
@@ -783,12 +767,12 @@ public final class Replica implements Ingress.Knowledge {
                 && !consensus.holdsAllUpTo(block.header().parent());
     }
 
-    private void addBlock(Verified<CheckedBlock> verified) {
+    private void addBlock(PeerId from, Verified<CheckedBlock> verified) {
         Block block = verified.value().block();
         consensus.onBlock(verified);
-        // If the block tree had no room for the block, the block is still missing, and the fetcher goes on.
+        // If the block tree had no room for the block, the block is still missing, and the resolver goes on.
         if (consensus.holds(block.id()) || !block.height().isAfter(head().height())) {
-            fetcher.obtained(block.id(), block.header().parent());
+            resolver.obtained(from, block.id(), block.header().parent());
         }
     }
 
@@ -829,14 +813,8 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    private void onStatus(PeerId from, Status status) {
-        peers.record(from, status);
-        peers.validator(from, set()).ifPresent(index -> {
-            halt.onStatus(set().get(index).key(), status);
-            Announcement.of(status).forEach(announcement -> relay.onAnnounced(from, announcement, holder));
-        });
-        requests.onStatus(from, status, effects.newest());
-    }
+private void onStatus(PeerId from, Status status) { repair.onStatus(from, status);
+peers.validator(from, set()).ifPresent(index -> halt.onStatus(set().get(index).key(), status)); requests.onStatus(from, status); }
 
     /**
      * Pools verified evidence. The votes and certificates in it are valid, so they are also handled like any others.
@@ -847,8 +825,8 @@ public final class Replica implements Ingress.Knowledge {
             onVote(from, Verified.trusted(votes.first()));
             onVote(from, Verified.trusted(votes.second()));
         } else if (evidence.value() instanceof Evidence.ConflictingCertificates certificates) {
-            onCertificate(from, Verified.trusted(certificates.first()));
-            onCertificate(from, Verified.trusted(certificates.second()));
+            onCertificate( Verified.trusted(certificates.first()));
+            onCertificate( Verified.trusted(certificates.second()));
         }
     }
 
@@ -873,15 +851,10 @@ public final class Replica implements Ingress.Knowledge {
             consensus.onTimer(timer);
         }
 
-        @Override
-        public void onRelay() {
-            relay.onTimer(holder);
-        }
+
 
         @Override
-        public void onFetch() {
-            fetcher.onTimer();
-        }
+public void onRepair() { repair.onTimer(); }
 
         @Override
         public void onContinue() {
@@ -894,87 +867,23 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    /** Shows this replica to its relay. */
-    private final class RelayHolder implements Relay.Holder {
-        @Override
-        public Epoch epoch() {
-            return round().epoch();
-        }
 
-        @Override
-        public ValidatorSet set() {
-            return Replica.this.set();
-        }
 
-        @Override
-        public Optional<ValidatorIndex> self() {
-            return state().self();
-        }
-
-        @Override
-        public Optional<Certificate> newest() {
-            return effects.newest();
-        }
-
-        @Override
-        public boolean hasVoted(ValidatorIndex validator, Subject subject) {
-            return self().filter(validator::equals).isPresent()
-                    || !subject.round().equals(round())
-                    || state().votes(subject.view()).stream()
-                            .anyMatch(vote -> vote.validator().equals(validator)
-                                    && vote.subject().kind() == VoteKind.NOTARIZE);
-        }
-
-        @Override
-        public boolean isMissing(Announcement announcement) {
-            return announcement.isMissingIn(state()) && effects.rules().isSupported();
-        }
-
-        @Override
-        public void broadcastStatus() {
-            // The dissent is left to the periodic status, because each peer searches its votes for every entry.
-            outbox.broadcast(new Message.StatusMessage(statusGossip.of(state(), List.of())));
-        }
-    }
-
-    private void sendPeriodicStatus(ConsensusState state) {
-        Status status = statusGossip.of(state, consensus.dissent());
-        Message message = new Message.StatusMessage(status);
-        boolean steady = relay.isSteady()
-                && state.self().isPresent()
-                && !halt.isAt(state.head().height());
-        if (statusSchedule.isDueForAll(status, steady)) {
-            outbox.broadcast(message);
-            return;
-        }
-        for (PeerId peer : peers.all()) {
-            if (statusSchedule.isAlwaysDue(peer, set())) {
-                outbox.send(peer, message);
-            }
-        }
-    }
+private void sendPeriodicStatus() {
+Status status = repair.status(consensus.dissent());
+Message message = new Message.StatusMessage(status);
+// The others wait for this replica to report its halt height, and it will not run much longer.
+List<PeerId> receivers = halt.isAt(head().height()) ? peers.all() : statusSchedule.receivers(status, set());
+receivers.forEach(peer -> outbox.send(peer, message)); }
 
     private void tick() {
         replicaPorts.timers().arm(new Timer.Tick(), TICK);
 
-        // consensus.md, Fetch: the fetcher gives up a request after some attempts. The tick makes consensus ask again,
+        // consensus.md, Resolver: the resolver gives up a request after some attempts. The tick makes consensus ask again,
         // because a replica that is still in an old epoch may get no other input.
         consensus.onTick();
         ConsensusState state = state();
-        boolean repairs = repairPace.onTick(delta());
-        if (repairs) {
-            requests.onRepairTick();
-            statusPeriodEnded = !statusPeriodEnded;
-            if (statusPeriodEnded) {
-                sendPeriodicStatus(state);
-            }
-            relay.onRepairTick(holder);
-        }
-        if (effects.rules().isSupported()) {
-            if (repairs) {
-                standstill.onTick(state, effects.newest());
-            }
-            catchUp.onTick(head().height(), set());
+        boolean periodEnded = statusSchedule.onTick(delta()); if (periodEnded) { sendPeriodicStatus(); } if (effects.rules().isSupported()) { catchUp.onTick(head().height(), set());
         }
         pool.expire(time());
         pool.dropRefused(time());
@@ -983,7 +892,7 @@ public final class Replica implements Ingress.Knowledge {
             notifyPending();
         }
         keyGuard.onTick(now, syncTarget().isPresent());
-        if (repairs && halt.onRepairTick(state)) {
+        if (periodEnded && halt.onStatusSent(state)) {
             Height height = head().height();
             outbox.afterSync(() -> replicaPorts.observer().halted(height));
         }
@@ -1086,7 +995,7 @@ public final class Replica implements Ingress.Knowledge {
                 state.head().header(),
                 state.head().id(),
                 state.finalized(),
-                new ArrayList<>(state.holdings(Status.MAX_VIEWS)),
+                new ArrayList<>(state.holdings(ReplicaSnapshot.MAX_VIEWS)),
                 pool.count(),
                 pool.bytes(),
                 pool.backlog(),

@@ -11,7 +11,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Status.ViewHoldings;
+import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
@@ -65,6 +65,9 @@ public record ReplicaSnapshot(
         Optional<Long> credibleTarget,
         EpochRules rules,
         Optional<Height> haltHeight) {
+/** The maximum length of {@link #views}. */
+static final int MAX_VIEWS = 16;
+
     public ReplicaSnapshot {
         views = List.copyOf(views);
         isolated = List.copyOf(isolated);

@@ -1,5 +1,6 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.protocol.gossip.StatusSchedule;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
@@ -70,8 +71,8 @@ final class StartupGuard {
     /** A doppelganger that runs votes in every view, so the check ends after this many whole views. */
     private static final int DOPPELGANGER_VIEWS = 2;
 
-    /** The query is repeated after this many repair ticks, because messages may be lost. */
-    private static final int RETRY_TICKS = Replica.TICKS_PER_SECOND;
+    /** The query is repeated after this many periods of the status, because messages may be lost. */
+    private static final int RETRY_PERIODS = 2;
 
     /** The assumed bound on the difference between this node's clock and a leader's. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
@@ -176,7 +177,7 @@ final class StartupGuard {
             viewsObserved += ticks > 1 && !consensus.round().equals(lastRound) ? 1 : 0;
             lastRound = consensus.round();
         }
-        boolean due = isAsking() && (answers.hasUnfinished() || ticks % (RETRY_TICKS * RepairPace.ticks(delta)) == 0);
+        boolean due = isAsking() && (answers.hasUnfinished() || ticks % (RETRY_PERIODS * StatusSchedule.periodTicks(delta)) == 0);
         if (due) {
             answers.nextAttempt();
         }

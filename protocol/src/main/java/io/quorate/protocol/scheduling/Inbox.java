@@ -23,8 +23,8 @@ import java.util.function.Supplier;
  * Queues the inputs of the replica, and divides them into steps (network.md, Scheduling). Steps of consensus inputs
  * alternate with steps of bulk inputs, and in both the senders take turns. Adding never waits for the replica.
  *
- * <p>When the memory for waiting messages is full, the sender that holds the most loses an input. Peers send votes and
- * certificates again after the next status, and transactions with a later pass. Thread-safe, but only the replica's thread
+ * <p>When the memory for waiting messages is full, the sender that holds the most loses an input. Lost votes and certificates are
+ * repaired (consensus.md, Repair), and transactions come again with a later pass. Thread-safe, but only the replica's thread
  * may take steps.
  */
 public final class Inbox {

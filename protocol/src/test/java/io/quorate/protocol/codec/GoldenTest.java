@@ -23,8 +23,6 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Status.ViewHoldings;
-import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -169,17 +167,6 @@ class GoldenTest {
                         ROUND,
                         new Height(16),
                         Round.of(2, 6),
-                        List.of(
-                                new ViewHoldings(
-                                        new View(7),
-                                        true,
-                                        false,
-                                        false,
-                                        true,
-                                        List.of(
-                                                new VoteHoldings(NOTARIZE, SIGNERS),
-                                                new VoteHoldings(FINALIZE, Signers.none(10)))),
-                                new ViewHoldings(new View(8), false, true, true, false, List.of())),
                         SIGNERS)),
                 new Message.VoteRequest(Round.of(1, Long.MAX_VALUE)),
                 new Message.BlockRequest(BLOCK.id()),

@@ -34,7 +34,6 @@ import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -77,13 +76,7 @@ class LimitsTest {
                 Subject.notarize(LAST, new View(Long.MAX_VALUE - 1), block.id()),
                 new ValidatorIndex(Integer.MAX_VALUE),
                 LONGEST_SIGNATURE);
-        ViewHoldings holdings = new ViewHoldings(
-                LAST.view(),
-                true,
-                true,
-                true,
-                true,
-                Collections.nCopies(ViewHoldings.MAX_VOTES, new VoteHoldings(SUBJECT, allValidators())));
+        
         Height height = new Height(Long.MAX_VALUE);
         Stream.of(
                         new Message.ProposalMessage(new Proposal(block, vote), Optional.of(certificate)),
@@ -94,7 +87,6 @@ class LimitsTest {
                                 LAST,
                                 height,
                                 LAST,
-                                Collections.nCopies(Status.MAX_VIEWS, holdings),
                                 allValidators(),
                                 Collections.nCopies(Status.MAX_DISSENT, new VoteHoldings(SUBJECT, allValidators())))),
                         new Message.VoteRequest(LAST),

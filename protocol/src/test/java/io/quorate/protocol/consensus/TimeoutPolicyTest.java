@@ -59,11 +59,7 @@ class TimeoutPolicyTest {
         }
     }
 
-    @Test
-    void theRetryDelayIsDeltaAndTheRelayDelayAQuarterOfIt() {
-        assertThat(POLICY.retry()).isEqualTo(Duration.ofMillis(250));
-        assertThat(POLICY.relay()).isEqualTo(Duration.ofNanos(62_500_000));
-    }
+
 
     @Test
     void aDeltaOfZeroOrOverThirtySecondsIsRefused() {

@@ -432,7 +432,7 @@ class CatchUpTest {
         ValidatorSet set = ValidatorSet.of(List.of(new Validator(PublicKey.of(new byte[32]), new VotingPower(1))));
         peers.connected(ahead, Optional.empty());
         peers.record(
-                ahead, new Status(Round.of(1, 201), new Height(200), Round.of(1, 200), List.of(), Signers.none(1)));
+                ahead, new Status(Round.of(1, 201), new Height(200), Round.of(1, 200), Signers.none(1)));
         small.onTick(Height.ZERO, set);
         for (long height = 1; height <= 200; height++) {
             small.keep(block(height), block(0));
@@ -443,7 +443,7 @@ class CatchUpTest {
     }
 
     private void claims(PeerId peer, long height) {
-        peers.record(peer, new Status(Round.of(1, 1), new Height(height), Round.GENESIS, List.of(), Signers.none(1)));
+        peers.record(peer, new Status(Round.of(1, 1), new Height(height), Round.GENESIS, Signers.none(1)));
     }
 
     private Block block(long height) {

@@ -56,7 +56,7 @@ class HistoryRelayTest {
         forwarding.onRequest(new PeerId("author"), request(1_000), set, Round.GENESIS);
         assertThat(network.sent).isEmpty();
 
-        peers.record(peer, new Status(Round.GENESIS, Height.ZERO, Round.GENESIS, List.of(), Signers.none(2)));
+        peers.record(peer, new Status(Round.GENESIS, Height.ZERO, Round.GENESIS, Signers.none(2)));
         forwarding.onRequest(new PeerId("author"), request(2_000), set, Round.GENESIS);
         assertThat(network.sent).containsExactly(new RecordingNetwork.Sent(peer, request(2_000)));
     }

@@ -45,7 +45,7 @@ class PeersTest {
     private static Status status(Round round, int... connected) {
         BitSet bits = new BitSet();
         IntStream.of(connected).forEach(bits::set);
-        return new Status(round, Height.ZERO, Round.GENESIS, List.of(), Signers.of(VALIDATORS, bits));
+        return new Status(round, Height.ZERO, Round.GENESIS, Signers.of(VALIDATORS, bits));
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.protocol.port.Timer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.ingress.Input;
-import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -94,7 +94,7 @@ class CheapChecksTest {
         solo.from(other, proposal(chain.leader(view), view, block(0), nullification(view - 1)));
 
         assertThat(solo.replica().holds(block(0).id())).isFalse();
-        assertThat(solo.fire(Timer.Fetch.class).sent(Message.BlockRequest.class))
+        assertThat(solo.resolve().sent(Message.BlockRequest.class))
                 .containsExactly(new Message.BlockRequest(block(0).id()));
     }
 
@@ -106,10 +106,10 @@ class CheapChecksTest {
         Subject subject = Solo.notarizes(1, 0, block(0));
 
         assertThat(solo.votes(subject, voters[0], voters[1])
-                        .fire(Timer.Fetch.class)
+                        .resolve()
                         .sent(Message.BlockRequest.class))
                 .isEmpty();
-        assertThat(solo.votes(subject, voters[2]).fire(Timer.Fetch.class).sent(Message.BlockRequest.class))
+        assertThat(solo.votes(subject, voters[2]).resolve().sent(Message.BlockRequest.class))
                 .hasSize(1);
     }
 
@@ -174,7 +174,7 @@ class CheapChecksTest {
     @Test
     void aSkippedBlockIsFetchedIfItIsFinalized() {
         IntStream.range(0, 3).forEach(number -> solo.propose(block(number), 1, 0));
-        solo.certify(Solo.finalizes(1, 0, block(2)), 0, 1, 2, 3, 4).fire(Timer.Fetch.class);
+        solo.certify(Solo.finalizes(1, 0, block(2)), 0, 1, 2, 3, 4).resolve();
 
         assertThat(solo.sent(Message.BlockRequest.class)).contains(new Message.BlockRequest(block(2).id()));
     }
@@ -236,13 +236,9 @@ class CheapChecksTest {
     }
 
     @Test
-    void fiveHundredStatusesAtOnceUseUpTheirSendersShare() {
-        for (int i = 0; i <= 500; i++) {
-            solo.status(other, Solo.round(1), 0, Solo.round(0));
-        }
+void fiveHundredStatusesOfAPeerThatIsBehindDrawNoAnswer() { solo.certify(Solo.nullifies(1), 0, 1, 2, 3, 4).fire(Timer.Tick.class).fire(Timer.Tick.class); solo.sent.clear();
 
-        solo.from(other, new Message.BlockRequest(chain.root.id()));
+for (int i = 0; i < 500; i++) { solo.status(other, Solo.round(1), 0, Solo.round(0)); }
 
-        assertThat(solo.sent(Message.BlockResponse.class)).isEmpty();
-    }
+assertThat(solo.sent).isEmpty(); }
 }

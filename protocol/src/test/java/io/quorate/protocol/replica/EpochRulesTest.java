@@ -159,14 +159,7 @@ class EpochRulesTest {
         Solo solo = inSecondEpoch(10, restarted);
 
         assertThat(solo.delays.get(new Timer.Leader(SECOND))).isEqualTo(Duration.ofSeconds(7 + 2 * 4));
-        solo.fire(Timer.Leader.class);
-        assertThat(solo.delays.get(new Timer.Repeat(SECOND))).isEqualTo(Duration.ofSeconds(4));
-
-        solo.certify(Subject.notarize(SECOND, View.ZERO, next(3_000).id()), others(solo));
-        solo.certify(Subject.finalize(SECOND, View.ZERO, next(3_000).id()), others(solo));
-        solo.fire(Timer.Relay.class).fire(Timer.Fetch.class);
-        assertThat(solo.delays.get(new Timer.Relay())).isEqualTo(Duration.ofMillis(500));
-        assertThat(solo.delays.get(new Timer.Fetch())).isEqualTo(Duration.ofSeconds(2));
+        solo.fire(Timer.Repair.class); assertThat(solo.delays.get(new Timer.Repair())).isEqualTo(Duration.ofMillis(500));
     }
 
     @ParameterizedTest
@@ -237,7 +230,7 @@ class EpochRulesTest {
                     .fire(Timer.Idle.class)
                     .fire(Timer.Leader.class)
                     .fire(Timer.ViewEnd.class)
-                    .fire(Timer.Fetch.class);
+                    .resolve();
         }
     }
 

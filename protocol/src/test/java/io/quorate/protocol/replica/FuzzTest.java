@@ -58,7 +58,7 @@ class FuzzTest {
                     .toArray();
             Block good = chain.block(chain.root, view, 1_000);
             solo.certify(Solo.finalizes(view, 0, good), others);
-            solo.fire(Timer.Fetch.class).from(others[0], new Message.BlockResponse(good, Optional.empty()));
+            solo.resolve().from(others[0], new Message.BlockResponse(good, Optional.empty()));
             assertThat(solo.store.head().orElseThrow().block())
                     .as("seed %s", seed)
                     .isEqualTo(good);
@@ -123,9 +123,7 @@ class FuzzTest {
                 Timer.Leader.class,
                 Timer.ViewEnd.class,
                 Timer.Idle.class,
-                Timer.Repeat.class,
-                Timer.Relay.class,
-                Timer.Fetch.class,
+                Timer.Repair.class,
                 Timer.Tick.class,
                 Timer.Recheck.class);
         return kinds.get(random.nextInt(kinds.size()));

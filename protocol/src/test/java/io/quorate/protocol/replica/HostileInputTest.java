@@ -36,7 +36,7 @@ class HostileInputTest {
         Block block = chain.block(chain.root, 9_999, 1_000);
         solo.certify(finalizes(9_999, 0, block), 1, 2, 3);
 
-        solo.fire(Timer.Fetch.class);
+        solo.resolve();
         solo.from(1, new Message.BlockResponse(block, Optional.empty()));
 
         assertThat(solo.store.head().orElseThrow().block()).isEqualTo(block);
@@ -97,7 +97,7 @@ class HostileInputTest {
         Block blue = chain.block(chain.root, 2, 2_000);
         solo.start().status(1, round(1), 100, Round.GENESIS);
         solo.fire(Timer.Tick.class);
-        solo.votes(notarizes(1, 0, red), 2).fire(Timer.Fetch.class);
+        solo.votes(notarizes(1, 0, red), 2).resolve();
         assertThat(solo.sent(Message.BlockRequest.class)).containsExactly(new Message.BlockRequest(red.id()));
         solo.from(2, new Message.BlockResponse(red, Optional.empty(), true));
         solo.from(1, new Message.BlockResponse(red, Optional.empty(), true));
@@ -174,7 +174,7 @@ class HostileInputTest {
         }
         solo.certify(finalizes(1, 0, first), 1, 2, 3);
 
-        solo.fire(Timer.Fetch.class);
+        solo.resolve();
         solo.from(1, new Message.BlockResponse(first, Optional.empty()));
 
         assertThat(solo.store.head().orElseThrow().block()).isEqualTo(first);
@@ -234,7 +234,7 @@ class HostileInputTest {
                 new Message.ProposalMessage(
                         new Proposal(block, chain.vote(untrusted, notarizes(1, 0, block))), Optional.empty()));
         solo.sent.clear();
-        solo.fire(Timer.Fetch.class);
+        solo.resolve();
 
         // The block was either accepted, since it was requested, or is still being requested.
         assertThat(solo.store.head().orElseThrow().block().equals(block)

@@ -336,7 +336,7 @@ class KeyRotationTest {
         for (int peer = 0; peer < 4; peer++) {
             node.from(
                     peer,
-                    new Message.StatusMessage(new Status(node.round(), store.height(), node.round(), List.of(), all)));
+                    new Message.StatusMessage(new Status(node.round(), store.height(), node.round(), all)));
         }
         int checks = 0;
         for (int i = 0; i < blocks; i++) {

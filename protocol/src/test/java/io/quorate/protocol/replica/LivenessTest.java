@@ -50,7 +50,7 @@ class LivenessTest {
 
     private Message statusOf(long view) {
         return new Message.StatusMessage(
-                new Status(round(view), Height.ZERO, round(0), List.of(), Signers.none(chain.set.size())));
+                new Status(round(view), Height.ZERO, round(0), Signers.none(chain.set.size())));
     }
 
     @Test
@@ -66,7 +66,7 @@ class LivenessTest {
         solo.start();
         solo.from(others()[0], statusOf(2)).from(others()[1], statusOf(2));
 
-        solo.fire(Timer.Relay.class).fire(Timer.Relay.class);
+        solo.resolve();
 
         assertThat(solo.sent(Message.VoteRequest.class)).containsExactly(new Message.VoteRequest(round(1)));
     }
@@ -127,32 +127,10 @@ class LivenessTest {
         assertThat(solo.lateVoters).containsExactly(new ValidatorIndex(others()[0]));
     }
 
-    @Test
-    void inALargeSetAStandstillRepeatsAllVotesAndCertificates() {
-        long[] powers = new long[100];
-        java.util.Arrays.fill(powers, 1);
-        TestChain largeChain = new TestChain(Duration.ofHours(1), powers);
-        Solo one = new Solo(largeChain, 0).start();
-        int[] quorum = IntStream.rangeClosed(1, 67).toArray();
-        for (int view = 1; view <= 3; view++) {
-            one.fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
-            one.certify(nullifies(view), quorum);
-        }
-        one.sent.clear();
 
-        for (int tick = 0; tick < 60; tick++) {
-            one.fire(Timer.Tick.class);
-        }
-
-        assertThat(one.cast()).contains(nullifies(1), nullifies(2), nullifies(3));
-        assertThat(one.sent(Message.CertificateMessage.class).stream()
-                        .map(certificateMessage ->
-                                certificateMessage.certificate().subject()))
-                .contains(nullifies(1), nullifies(2), nullifies(3));
-    }
 
     @Test
-    void junkVotesDoNotCrowdOutUsefulOnesInStatuses() {
+    void junkVotesDoNotCrowdOutUsefulOnes() {
         long[] powers = new long[40];
         java.util.Arrays.fill(powers, 1);
         TestChain largeChain = new TestChain(Duration.ofHours(1), powers);
@@ -165,13 +143,11 @@ class LivenessTest {
             }
         }
         one.votes(nullifies(1), IntStream.range(13, 36).toArray());
-        one.fire(Timer.Tick.class).sent.clear();
+        one.sent.clear();
 
-        one.fire(Timer.Tick.class).fire(Timer.Tick.class).status(1, round(1), 0, Round.GENESIS);
+one.from(1, new Message.VoteRequest(round(1)));
 
-        Message.StatusMessage statusMessage =
-                one.sent(Message.StatusMessage.class).get(0);
-        assertThat(statusMessage.status().views().get(0).votes())
+assertThat(one.replica().snapshot().views().get(0).votes())
                 .anyMatch(held -> held.subject().equals(nullifies(1)));
         assertThat(one.sent(Message.VoteMessage.class).stream()
                         .filter(cast -> cast.vote().subject().equals(nullifies(1))))
@@ -179,7 +155,7 @@ class LivenessTest {
     }
 
     @Test
-    void votesInLaterViewsDoNotPushTheCurrentOneOutOfTheStatus() {
+    void votesInLaterViewsDoNotPushTheCurrentOneOutOfTheSnapshot() {
         Solo one = new Solo(chain, 0).start();
         one.votes(nullifies(1), 2);
         for (int view = 2; view <= 20; view++) {
@@ -329,7 +305,7 @@ class LivenessTest {
         }
 
         for (int tick = 0; tick < 600; tick++) {
-            behind.fire(Timer.Tick.class).fire(Timer.Fetch.class).fire(Timer.Continue.class);
+            behind.fire(Timer.Tick.class).resolve().fire(Timer.Continue.class);
             ahead.fire(Timer.Tick.class).sent.clear();
             List<Message> asked = behind.sent.stream().map(Solo.Sent::message).toList();
             behind.sent.clear();
@@ -392,7 +368,7 @@ class LivenessTest {
         one.fire(Timer.Leader.class);
         one.sent.clear();
 
-        one.fire(Timer.Repeat.class);
+        one.repairTicks(9);
 
         assertThat(one.cast()).containsExactly(Subject.nullify(Round.of(2, 1)));
         assertThat(one.sent(Message.CertificateMessage.class).stream()
@@ -470,19 +446,19 @@ class LivenessTest {
         }
     }
 
-    /** consensus.md, Fetch. Soak seed 5001129: the others were epochs ahead, so none of their messages counted. */
+    /** consensus.md, Resolver. Soak seed 5001129: the others were epochs ahead, so none of their messages counted. */
     @Test
     void aFinalBlockIsAskedForAgainAfterAllRequestsWereLost() {
         TestChain four = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
         Solo behind = new Solo(four, 0).start();
         Block block = four.block(four.root, 1, 100);
         behind.certify(Solo.finalizes(1, 0, block), 1, 2, 3);
-        while (behind.armed.stream().anyMatch(Timer.Fetch.class::isInstance)) {
-            behind.fire(Timer.Fetch.class);
+        while (behind.armed.stream().anyMatch(Timer.Repair.class::isInstance)) {
+            behind.resolve();
         }
         behind.sent.clear();
 
-        behind.fire(Timer.Tick.class).fire(Timer.Fetch.class);
+        behind.fire(Timer.Tick.class).resolve();
 
         assertThat(behind.sent(Message.BlockRequest.class)).contains(new Message.BlockRequest(block.id()));
     }

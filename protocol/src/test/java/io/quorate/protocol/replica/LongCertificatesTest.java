@@ -7,7 +7,6 @@ import io.quorate.protocol.ingress.MessageFootprint;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
@@ -39,9 +38,6 @@ class LongCertificatesTest {
                     .toList();
             solo.from(0, new Message.CertificateMessage(new Certificate(plain.subject(), plain.signers(), padded)));
         }
-        // Answers to a status leave out the certificates that the relay still takes care of.
-        IntStream.range(0, 11).forEach(tick -> solo.fire(Timer.Relay.class));
-        solo.fire(Timer.Tick.class).fire(Timer.Tick.class);
         solo.sent.clear();
     }
 
@@ -57,18 +53,13 @@ class LongCertificatesTest {
         assertThat(sentKibibytes()).isBetween(1, 4_400);
     }
 
-    @Test
-    void theAnswerToAStatusHasAboutAMegabyte() {
-        solo.status(1, Solo.round(1), 0, Round.GENESIS);
-        assertThat(sentKibibytes()).isBetween(1, 1_250);
-    }
+
 
     @Test
-    void aStandstillKeepsItsBudget() {
-        int seconds = 100;
-        IntStream.range(0, 4 * seconds).forEach(i -> solo.fire(Timer.Tick.class));
-        assertThat(sentKibibytes()).isBetween(8 * seconds, 20 * seconds);
-    }
+void theRebroadcastOfACertificateIsPaidForLikeAnAnswer() { solo.fire(Timer.Leader.class).repairTicks(800);
+
+// The clock stands still, so all peers share the burst of 8 MiB, which one certificate may overdraw.
+assertThat(sentKibibytes()).isBetween(1, 8_192 + 220); }
 
     @Test
     void aWaitingVoteCountsWithItsSignature() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** network.md, Gossip: what a replica repeats, it repeats more slowly if Delta is longer than a second. */
+/** network.md, Status: what a replica repeats, it repeats more slowly if Delta is longer than a second. */
 class RepairPaceTest {
     private static Solo replica(long deltaMillis) {
         return new Solo(new TestChain(Duration.ofMillis(deltaMillis), Duration.ofHours(1), 1, 1, 1, 1), 0);
@@ -44,34 +44,9 @@ class RepairPaceTest {
         assertThat(ticksUntil(solo, hasSent)).isEqualTo(ticks);
     }
 
-    @ParameterizedTest
-    @CsvSource({"250, 2", "1000, 2", "10000, 20"})
-    void theVotesOfOthersArePassedOnOnlyWhenTheyAreOverdue(long deltaMillis, int ticks) {
-        Solo solo = replica(deltaMillis).start();
-        solo.votes(nullifies(1), 2);
 
-        assertThat(ticksUntil(
-                        solo,
-                        one -> !one.status(1, round(1), 0, Round.GENESIS)
-                                .sent(Message.VoteMessage.class)
-                                .isEmpty()))
-                .isEqualTo(ticks);
-    }
 
-    @ParameterizedTest
-    @CsvSource({"250, 41", "10000, 410"})
-    void standstillFollowsDelta(long deltaMillis, int ticks) {
-        // The first repair tick only notes the finality, and 40 more follow.
-        Solo solo = replica(deltaMillis).start();
-        solo.certify(nullifies(1), 1, 2, 3);
 
-        assertThat(ticksUntil(
-                        solo,
-                        one -> one.sent.stream()
-                                .anyMatch(sent ->
-                                        sent.to().isEmpty() && sent.message() instanceof Message.CertificateMessage)))
-                .isEqualTo(ticks);
-    }
 
     @ParameterizedTest
     @CsvSource({"250, 4", "1000, 4", "10000, 40"})
@@ -120,6 +95,6 @@ class RepairPaceTest {
         ticksUntil(solo, one -> one.halted);
 
         assertThat(solo.halted).isTrue();
-        assertThat(solo.broadcast(Message.StatusMessage.class)).hasSize(4);
+        assertThat(solo.sent(Message.StatusMessage.class)).hasSize(4 * 3);
     }
 }

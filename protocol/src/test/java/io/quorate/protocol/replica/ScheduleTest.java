@@ -116,7 +116,7 @@ class ScheduleTest {
                 < enter v3
                 < enter e2 v1
                 < final last
-                < ask peer0 votes v2""");
+                < ask peer1 votes v2""");
     }
 
     @Test
@@ -262,7 +262,7 @@ class ScheduleTest {
 
         // The leader's vote arrives separately, and the block is requested. The relayer again answers with a wrong
         // body.
-        solo.votes(notarizes(1, 0, red), chain.leader(1)).fire(Timer.Fetch.class);
+        solo.votes(notarizes(1, 0, red), chain.leader(1)).resolve();
         solo.from(relayer, new Message.BlockResponse(mangled, Optional.empty()));
         assertThat(solo.cast()).isEmpty();
         solo.from(chain.leader(1), new Message.BlockResponse(red, Optional.empty()));

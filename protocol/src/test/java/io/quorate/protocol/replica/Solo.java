@@ -334,7 +334,7 @@ final class Solo implements Network {
     }
 
     Solo status(int peer, Round round, long height, Round finalized) {
-        Status status = new Status(round, new Height(height), finalized, List.of(), Signers.none(chain.set.size()));
+        Status status = new Status(round, new Height(height), finalized, Signers.none(chain.set.size()));
         return from(peer, new Message.StatusMessage(status));
     }
 
@@ -351,7 +351,13 @@ final class Solo implements Network {
         return this;
     }
 
-    static Round round(long view) {
+    /** Lets the wait before a request pass. */
+Solo resolve() { return repairTicks(2); }
+
+/** Fires the repair timer, of which eight ticks make one Delta. */
+Solo repairTicks(int ticks) { for (int tick = 0; tick < ticks; tick++) { fire(Timer.Repair.class); } return this; }
+
+static Round round(long view) {
         return Round.of(1, view);
     }
 

@@ -139,6 +139,6 @@ class SplitVotesTest {
         solo.from(
                 1,
                 new Message.StatusMessage(
-                        new Status(round(2), new Height(1), finalized, List.of(), nobody, List.of(held))));
+                        new Status(round(2), new Height(1), finalized, nobody, List.of(held))));
     }
 }

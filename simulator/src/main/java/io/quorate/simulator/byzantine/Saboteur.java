@@ -120,7 +120,6 @@ final class Saboteur implements Adversary {
                     status.round(),
                     new Height(FALSE_HEIGHT),
                     status.finalizedRound(),
-                    status.views(),
                     status.connected())));
         } else if (!(message instanceof Message.BlockResponse && uses(self, Tactic.WITHHOLD_BLOCKS) && to == victim)) {
             out.accept(message);
@@ -264,7 +263,6 @@ final class Saboteur implements Adversary {
                             self.round(),
                             Height.ZERO,
                             new Round(self.round().epoch(), View.ZERO),
-                            List.of(),
                             Signers.none(self.nodes()))));
             newest.ifPresent(block -> self.send(victim, new Message.BlockRequest(block.id())));
         }

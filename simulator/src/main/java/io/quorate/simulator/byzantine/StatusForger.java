@@ -8,7 +8,6 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -25,7 +24,7 @@ final class StatusForger implements Adversary {
             Round ahead =
                     new Round(status.round().epoch(), status.round().view().plus(40));
             out.accept(new Message.StatusMessage(new Status(
-                    ahead, status.finalizedHeight().plus(50), ahead, List.of(), Signers.none(self.nodes()))));
+                    ahead, status.finalizedHeight().plus(50), ahead, Signers.none(self.nodes()))));
         } else if (message instanceof Message.BlockResponse blockResponse) {
             Block forged = Optional.ofNullable(served.get(to))
                     .filter(last ->

@@ -77,7 +77,7 @@ public enum Invariant {
     HONEST_PROPOSAL("an honest proposal is found invalid", true),
     /** An honest replica never stops with an error. */
     RUNNING("an honest replica stopped", true),
-    /** A node sends its votes again after a restart, and its latest finalization again during a standstill. */
+    /** A node sends its votes again after a restart, and its nullify vote again while the view does not end. */
     RETRANSMISSION("a required retransmission is missing", false),
     /** On a healthy network all nodes enter a view soon after the first one. */
     PROPAGATION("certificates or blocks propagate too slowly", false),

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * Checks on a healed network that all nodes enter views and finalize blocks soon after the first one. See consensus.md,
- * Relay: a node that only catches up through the next status, half a second later, is too late. Times are in
+ * Repair: a node that only catches up through the next status, half a second later, is too late. Times are in
  * microseconds.
  */
 public final class ProgressCheck {

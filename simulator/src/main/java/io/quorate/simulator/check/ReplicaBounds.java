@@ -9,7 +9,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Status.ViewHoldings;
+import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VoteKind;

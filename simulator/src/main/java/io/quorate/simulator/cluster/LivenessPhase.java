@@ -103,7 +103,7 @@ final class LivenessPhase {
         long delta = 1_000 * scenario.chain().deltaMillis();
         long delay =
                 SimulatedNetwork.slowestMicros(scenario.conditions().delays()) + TimelyPhase.computingMicros(scenario);
-        // consensus.md, Relay and Fetch: the announcement, the request and the certificate; then the block, requested
+        // consensus.md, Repair: the announcement, the request and the certificate; then the block, requested
         // from one peer after the other. A false announcement postpones the request by a measured round trip, and a
         // finalization may follow its notarization by two delays.
         long postponed = scenario.faulty().isEmpty() ? 0 : delta / 8 + 4 * delay;

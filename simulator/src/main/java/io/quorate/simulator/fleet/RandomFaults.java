@@ -137,7 +137,7 @@ final class RandomFaults {
         return random.below(horizon);
     }
 
-    /** Some faults last long enough for nodes to detect a standstill. */
+    /** Some faults last long enough to reveal a node that does not rebroadcast. */
     private long duration() {
         return random.happens(0.15) ? 30_000 : scaled(50, 12_000);
     }

@@ -15,7 +15,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Status.ViewHoldings;
+import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;

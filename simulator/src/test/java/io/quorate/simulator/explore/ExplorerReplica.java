@@ -339,4 +339,7 @@ final class ExplorerReplica implements Network, Observer {
             checker.finalized(validator, block, results);
         }
     }
+
+/** Runs the repair timer until every missing block has been requested. */
+void repair() { for (int tick = 0; tick < 5; tick++) { fire(Timer.Repair.class); } }
 }

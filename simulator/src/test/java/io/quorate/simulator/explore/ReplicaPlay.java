@@ -279,7 +279,7 @@ final class ReplicaPlay {
         // A requested block is accepted from any sender, so the blocks that the replica would request now are part of
         // its state.
         wanted.clear();
-        explorerReplica.fire(Timer.Fetch.class);
+        explorerReplica.repair();
         // After a restart the replica requests a block if the journal restores its finalization first, though the
         // block follows.
         wanted.removeIf(block -> explorerReplica.store.block(block).isPresent());

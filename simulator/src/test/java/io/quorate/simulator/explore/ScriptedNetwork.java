@@ -126,7 +126,7 @@ final class ScriptedNetwork {
                 fire(Timer.Leader.class);
                 deliver(goesOn);
                 fire(Timer.ViewEnd.class);
-                fire(Timer.Repeat.class);
+                
                 deliver(goesOn);
             }
         }
@@ -137,8 +137,7 @@ final class ScriptedNetwork {
         for (ExplorerReplica one : replicas) {
             one.wait(Duration.ofMillis(250));
             one.fire(Timer.Tick.class);
-            one.fire(Timer.Relay.class);
-            one.fire(Timer.Fetch.class);
+            one.repair();
         }
     }
 

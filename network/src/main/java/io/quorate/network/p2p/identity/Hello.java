@@ -34,7 +34,7 @@ public record Hello(
         String software,
         String name,
         Optional<ValidatorProof> validator) {
-    static final int VERSION = 2;
+    static final int VERSION = 3;
     static final int MAX_TEXT = 64;
 
     /** Maximum encoded length; 128 bytes cover the chain id, numbers, tags and lengths. */

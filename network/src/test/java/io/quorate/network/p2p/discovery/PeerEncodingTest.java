@@ -50,7 +50,7 @@ class PeerEncodingTest {
     @Test
     void aHelloHasFixedBytes() {
         Hello hello = new Hello(new ChainId(Hash.ZERO), 7, 80, "q", "n", PROOF);
-        String hex = "0802" + "1220" + ZEROS + "1807" + "2050" + "2a0171" + "32016e" + "3a06" + PROOF_BYTES;
+        String hex = "0803" + "1220" + ZEROS + "1807" + "2050" + "2a0171" + "32016e" + "3a06" + PROOF_BYTES;
 
         assertThat(HEX.formatHex(hello.encode())).isEqualTo(hex);
         assertThat(Hello.decode(HEX.parseHex(hex))).isEqualTo(hello);

@@ -34,12 +34,12 @@ class TimerQueueTest {
     @Test
     void timersFireByTimeAndThenInTheOrderOfArming() {
         arm(new Timer.Tick(), 20);
-        arm(new Timer.Fetch(), 10);
-        arm(new Timer.Relay(), 10);
+        arm(new Timer.Repair(), 10);
+        arm(new Timer.Continue(), 10);
         assertThat(timers.nanosToNext(1)).isEqualTo(Duration.ofMillis(10).toNanos());
 
         assertThat(after(9)).isEmpty();
-        assertThat(after(100)).containsExactly(new Timer.Fetch(), new Timer.Relay(), new Timer.Tick());
+        assertThat(after(100)).containsExactly(new Timer.Repair(), new Timer.Continue(), new Timer.Tick());
         assertThat(timers.nanosToNext(77)).isEqualTo(77);
     }
 
@@ -67,17 +67,17 @@ class TimerQueueTest {
 
     @Test
     void aFiredTimerCanBeArmedAgain() {
-        Timer repeat = new Timer.Repeat(Round.of(1, 1));
-        arm(repeat, 10);
-        assertThat(after(10)).containsExactly(repeat);
-        arm(repeat, 10);
-        assertThat(after(10)).containsExactly(repeat);
+        Timer recheck = new Timer.Recheck(Round.of(1, 1));
+        arm(recheck, 10);
+        assertThat(after(10)).containsExactly(recheck);
+        arm(recheck, 10);
+        assertThat(after(10)).containsExactly(recheck);
     }
 
     @Test
     void timersWithoutARoundDoNotReplaceEachOther() {
-        arm(new Timer.Fetch(), 10);
-        arm(new Timer.Fetch(), 20);
-        assertThat(after(100)).containsExactly(new Timer.Fetch(), new Timer.Fetch());
+        arm(new Timer.Repair(), 10);
+        arm(new Timer.Repair(), 20);
+        assertThat(after(100)).containsExactly(new Timer.Repair(), new Timer.Repair());
     }
 }

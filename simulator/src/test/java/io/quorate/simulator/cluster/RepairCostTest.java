@@ -24,11 +24,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What the relay of certificates costs, and how soon it repairs a fault: consensus.md, Relay. All times are virtual.
+ * What repair costs, and how soon it repairs a fault: consensus.md, Repair. All times are virtual.
  * Each bound on recovery is one round trip above the time that is needed if every holder sends each certificate to all
  * peers after Delta/4.
  */
-class CertificateRelayTest {
+class RepairCostTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final long NO_EPOCH_END_MILLIS = 600_000;
 
@@ -142,7 +142,7 @@ class CertificateRelayTest {
 
     /** With one validator stopped, no certificate forms without the votes that only some receive. */
     @ParameterizedTest
-    @CsvSource({"20ms, 154, 154", "100ms, 394, 394"})
+    @CsvSource({"20ms, 154, 177", "100ms, 394, 394"})
     void validatorsThatLackAByzantineVoteFollowSoon(String delay, long viewMillis, long blockMillis) {
         Cluster cluster = idle(4, delay, new ByzantineValidator(0, List.of(BehaviorKind.HALF)));
         Lag views = new Lag();

@@ -1,0 +1,125 @@
+package io.quorate.protocol.gossip;
+
+import io.quorate.protocol.types.Status;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.consensus.Consensus;
+import java.time.Duration;
+import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.port.Timers;
+import io.quorate.protocol.types.Round;
+import java.util.List;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.port.Network;
+/**
+ * Runs the one timer of repair. On its ticks this replica shows its peers a new view, lets the {@link Resolver} request
+ * what is missing, and rebroadcasts while nothing moves. See consensus.md, Repair. The timer is stopped while none of
+ * these has work, so that it does not wake an idle node. Not thread-safe.
+ */
+public final class Repair {
+    static final int TICKS_PER_DELTA = 8;
+
+    private final Peers peers;
+    private final Resolver resolver;
+    private final RequestServer server;
+    private final Consensus consensus;
+    private final Network network;
+    private final Timers timers;
+
+    private boolean armed;
+
+    // The round and the own votes without a certificate at the last tick, and for how many ticks they have not changed.
+    private Round round = Round.GENESIS;
+    private List<Vote> openVotes = List.of();
+    private long unchangedTicks;
+
+    /** Creates the repair of one replica. */
+    public Repair(Peers peers, Resolver resolver, RequestServer server, Consensus consensus, Network network, Timers timers) {
+        this.peers = peers;
+        this.resolver = resolver;
+        this.server = server;
+        this.consensus = consensus;
+        this.network = network;
+        this.timers = timers;
+    }
+
+    /** Records a vote that came from its author's own node. A relayed vote shows nothing of the peer that sent it. */
+    public void onVote(PeerId author, Subject vote) {
+        peers.record(author, vote);
+        resolver.onShown(author, progress());
+    }
+
+    /** Records a peer's status. */
+    public void onStatus(PeerId peer, Status status) {
+        peers.record(peer, status);
+        if (consensus.state().isSupported()) {
+            resolver.onShown(peer, progress());
+        }
+    }
+
+    private Progress progress() {
+        Round current = consensus.state().round();
+        return Progress.in(current, new Round(current.epoch(), consensus.highestFinalization()));
+    }
+
+    /** Returns this replica's status, with the given votes for subjects that got no quorum. */
+    public Status status(List<Status.VoteHoldings> dissent) {
+        ConsensusState state = consensus.state();
+        return new Status(state.round(), state.head().height(), state.finalized(), peers.connected(state.epoch().set(), state.self()), dissent);
+    }
+
+    /** Arms the timer if there is work for it. The replica calls this at the end of each step. */
+    public void endStep(Duration delta) {
+        if (!armed && hasWork()) {
+            armed = true;
+            timers.arm(new Timer.Repair(), delta.dividedBy(TICKS_PER_DELTA));
+        }
+    }
+
+    private boolean hasWork() {
+        ConsensusState state = consensus.state();
+        return !resolver.isIdle()
+                || !state.round().equals(round)
+                || unchangedTicks < TICKS_PER_DELTA
+                || state.awaitsVotes()
+                || !state.openVotes().isEmpty();
+    }
+
+    /** Does the work of one tick. The replica calls this when the timer fires. */
+    public void onTimer() {
+        armed = false;
+        resolver.onTick(progress());
+        ConsensusState state = consensus.state();
+        boolean entered = !state.round().equals(round);
+        // A peer of an earlier epoch cannot verify this replica's votes, so they show it nothing.
+        if (entered && !(state.round().epoch().equals(round.epoch()) && state.hasShownViewByVote())) {
+            // The dissent is left to the periodic status, because each peer searches its votes for every entry.
+            network.broadcast(new Message.StatusMessage(status(List.of())));
+        }
+        List<Vote> votes = state.openVotes();
+        unchangedTicks = entered || !votes.equals(openVotes) ? 0 : unchangedTicks + 1;
+        round = state.round();
+        openVotes = votes;
+        if (unchangedTicks > 0 && unchangedTicks % TICKS_PER_DELTA == 0) {
+            rebroadcast(state);
+        }
+    }
+
+    private void rebroadcast(ConsensusState state) {
+        // consensus.md, Rebroadcast: a view cannot end while votes are lost, and a peer that has missed the entry
+        // certificate has not even entered it.
+        Progress entered = Progress.in(round, Round.GENESIS);
+        for (PeerId peer : peers.all()) {
+            if (entered.isAheadOf(peers.progress(peer))) {
+                state.entry().ifPresent(entry -> server.offer(peer, entry));
+            }
+        }
+        openVotes.forEach(vote -> network.broadcast(new Message.VoteMessage(vote)));
+        if (state.awaitsVotes()) {
+            // A relay forwards each vote only once, so the votes of validators that are no peers must be requested.
+            resolver.requestVotes(round);
+        }
+    }
+}

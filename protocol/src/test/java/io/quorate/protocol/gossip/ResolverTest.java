@@ -1,0 +1,241 @@
+package io.quorate.protocol.gossip;
+
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Status;
+import java.util.stream.IntStream;
+import io.quorate.protocol.types.Height;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Requests go to one peer after another until one of them answers: consensus.md, Resolver. */
+class ResolverTest {
+
+
+    private static final PeerId A = new PeerId("a");
+    private static final PeerId B = new PeerId("b");
+    private static final PeerId VALIDATOR = new PeerId("z");
+
+    private final Peers peers = new Peers();
+    private final RecordingNetwork network = new RecordingNetwork();
+private Progress own = Progress.in(Round.of(1, 1), Round.of(1, 0));
+    private final Resolver resolver =
+            new Resolver(peers, VALIDATOR::equals, () -> 0, network);
+
+    @BeforeEach
+    void twoPeersAreConnected() {
+        peers.connected(A, Optional.empty());
+        peers.connected(B, Optional.empty());
+    }
+
+    @Test
+    void certificatesAreRequestedAtOnceFromTheLikelyHolderFirst() {
+        resolver.requestCertificates(Round.of(1, 5), Optional.of(B));
+
+        assertThat(network.sent).containsExactly(new RecordingNetwork.Sent(B, new Message.VoteRequest(Round.of(1, 5))));
+        
+    }
+
+    @Test
+    void aBlockIsRequestedAfterAGracePeriodForItsProposal() {
+        resolver.requestBlock(block(1), Round.of(1, 1), Optional.of(B));
+        assertThat(network.sent).isEmpty();
+        
+
+        halfADelta();
+
+        assertThat(network.sent).containsExactly(new RecordingNetwork.Sent(B, new Message.BlockRequest(block(1))));
+    }
+
+    @Test
+    void aRepeatedWantSendsNoSecondRequest() {
+        resolver.requestCertificates(Round.of(1, 5), Optional.of(A));
+        resolver.requestCertificates(Round.of(1, 5), Optional.of(B));
+
+        assertThat(network.sent).hasSize(1);
+        
+    }
+
+    @Test
+    void peersAreAskedInTurn() {
+        resolver.requestBlock(block(1), Round.of(1, 1), Optional.empty());
+
+        halfADelta();
+        halfADelta();
+
+        assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).containsExactlyInAnyOrder(A, B);
+    }
+
+    @Test
+    void receivedItemsAreNotRequestedAgain() {
+        resolver.requestBlock(block(1), Round.of(1, 1), Optional.empty());
+        resolver.requestCertificates(Round.of(1, 5), Optional.empty());
+        network.sent.clear();
+
+        resolver.obtained(B, block(1), block(0));
+        resolver.obtained(Subject.nullify(Round.of(1, 5))); ticks(20);
+
+        assertThat(network.sent).isEmpty();
+    }
+
+    /**
+     * Fetching the ancestors down to the last final block must take a round trip per block, not a grace period per
+     * block (soak seed 604035).
+     */
+    @Test
+    void theParentOfARequestedBlockIsRequestedAtOnce() {
+        resolver.requestBlock(block(3), Round.of(1, 1), Optional.empty());
+        halfADelta();
+        network.sent.clear();
+
+        resolver.requestBlock(block(2), Round.of(1, 1), Optional.empty());
+        resolver.obtained(B, block(3), block(2));
+
+        assertThat(network.messages()).containsExactly(new Message.BlockRequest(block(2)));
+
+        halfADelta();
+        assertThat(network.sent).as("the answer may be on its way").hasSize(1);
+        halfADelta();
+        assertThat(network.sent).hasSize(2);
+    }
+
+    @Test
+    void theParentOfAnUnrequestedBlockGetsTheGracePeriod() {
+        resolver.requestBlock(block(3), Round.of(1, 1), Optional.empty());
+        resolver.requestBlock(block(2), Round.of(1, 1), Optional.empty());
+        resolver.obtained(B, block(3), block(2));
+
+        assertThat(network.sent).isEmpty();
+    }
+
+    @Test
+    void certificatesBelowTheDecidedRoundAreNoLongerRequested() {
+        resolver.requestCertificates(Round.of(1, 4), Optional.empty());
+        resolver.requestCertificates(Round.of(1, 5), Optional.empty());
+        network.sent.clear();
+
+        resolver.forgetUpTo(Round.of(1, 5)); ticks(5);
+
+        assertThat(network.messages()).containsExactly(new Message.VoteRequest(Round.of(1, 5)));
+    }
+
+
+
+    @Test
+    void requestsEndAfterManyFailures() {
+        resolver.requestBlock(block(1), Round.of(1, 1), Optional.empty());
+
+        for (int i = 0; i < 1_000; i++) {
+            halfADelta();
+        }
+
+        assertThat(network.sent).hasSizeLessThan(100);
+        assertThat(resolver.expects(block(1))).isFalse();
+    }
+
+    @Test
+    void unanswerableRequestsDoNotBlockANewOne() {
+        // A Byzantine validator may vote for two non-existent blocks in each view of the window.
+        for (int i = 0; i < 1_000; i++) {
+            resolver.requestBlock(block(i), Round.of(1, 1), Optional.of(A));
+        }
+        network.sent.clear();
+
+        resolver.requestBlock(block(5_000), Round.of(1, 1), Optional.of(B));
+        halfADelta();
+
+        assertThat(resolver.expects(block(5_000))).isTrue();
+        assertThat(network.sent).contains(new RecordingNetwork.Sent(B, new Message.BlockRequest(block(5_000))));
+        assertThat(network.sent).hasSizeLessThanOrEqualTo(256);
+    }
+
+    @Test
+    void withoutPeersRequestsWaitForOne() {
+        peers.disconnected(A);
+        peers.disconnected(B);
+        resolver.requestBlock(block(1), Round.of(1, 1), Optional.empty());
+        halfADelta();
+        assertThat(network.sent).isEmpty();
+
+        peers.connected(B, Optional.empty());
+        halfADelta();
+
+        assertThat(network.sent).hasSize(1);
+    }
+
+    private void halfADelta() { ticks(4); }
+
+private void ticks(int count) { for (int tick = 0; tick < count; tick++) { resolver.onTick(own); } }
+
+/** A peer shows that it holds a certificate of a view, by a vote in the next. */
+private void shows(PeerId peer, int view) { peers.record(peer, Subject.nullify(Round.of(1, view + 1))); resolver.onShown(peer, own); }
+
+private static RecordingNetwork.Sent request(PeerId peer, int view) { return new RecordingNetwork.Sent(peer, new Message.VoteRequest(Round.of(1, view))); }
+
+private static BlockId block(int number) {
+        return new BlockId(Sha256.hash(("block " + number).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void aValidatorIsAskedBeforeAnyNumberOfUntrustedPeers() {
+        for (int i = 0; i < 50; i++) {
+            peers.connected(new PeerId("a" + i), Optional.empty());
+        }
+        peers.connected(VALIDATOR, Optional.empty());
+        resolver.requestBlock(block(1), Round.of(1, 1), Optional.empty());
+
+        halfADelta();
+
+        assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).containsExactly(VALIDATOR);
+    }
+
+    /** Untrusted peers that connect first to a restarted node could else keep it waiting for each of them. */
+    @Test
+    void everySecondAttemptGoesToAValidatorThatConnectedLate() {
+        for (int i = 0; i < 25; i++) {
+            peers.connected(new PeerId("untrusted" + i), Optional.empty());
+        }
+        resolver.requestBlock(block(1), Round.of(1, 1), Optional.empty());
+        halfADelta();
+        peers.connected(VALIDATOR, Optional.empty());
+
+        halfADelta();
+        halfADelta();
+
+        assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).contains(VALIDATOR);
+    }
+
+@Test void aCertificateThatFormsInTimeIsNotRequested() { shows(A, 5); ticks(1); own = Progress.in(Round.of(1, 6), own.finalized()); ticks(20);
+
+assertThat(network.sent).isEmpty(); assertThat(resolver.isIdle()).isTrue(); }
+
+@Test void aPeerThatShowsACertificateAndDoesNotAnswerCostsOneTickAndOneRequest() { shows(A, 5); shows(B, 5);
+
+ticks(2); assertThat(network.sent).containsExactly(request(A, 5)); ticks(1); assertThat(network.sent).containsExactly(request(A, 5), request(B, 5)); ticks(100); assertThat(network.sent).hasSize(2); }
+
+@Test void aFloodOfFalseClaimsDelaysNoOtherRoundAndCausesOneRequest() { IntStream.range(10, 10_000).forEach(view -> shows(A, view)); shows(B, 5);
+
+ticks(2); assertThat(network.sent).containsExactly(request(A, 9_999), request(B, 5)); }
+
+@Test void theClaimsOfUntrustedPeersDoNotDelayTheRequestToAValidator() { peers.connected(VALIDATOR, Optional.empty()); shows(A, 5); shows(B, 5); shows(VALIDATOR, 5);
+
+ticks(2); assertThat(network.sent).containsExactly(request(A, 5), request(VALIDATOR, 5)); }
+
+@Test void aPeerOfALaterEpochIsAskedForTheEndOfThisOne() { peers.record(A, new Status(Round.of(2, 7), Height.ZERO, Round.of(2, 6), Signers.none(1))); resolver.onShown(A, own);
+
+ticks(2); assertThat(network.sent).containsExactly(request(A, 0)); }
+
+@Test void aFinalizationThatDoesNotFollowItsNotarizationIsRequestedOnce() { resolver.obtained(Subject.notarize(Round.of(1, 1), View.ZERO, block(1)));
+
+halfADelta(); assertThat(network.sent).isEmpty(); ticks(100); assertThat(network.messages()).containsExactly(new Message.VoteRequest(Round.of(1, 1))); }
+}

@@ -21,7 +21,9 @@ public final class FieldLimits {
     }
 
     private final FileDescriptor file;
-    private final Map<FieldDescriptor, Limit> limits = new LinkedHashMap<>();
+    
+/** By full name: a hash map compares colliding keys, and the descriptors of different messages throw when compared. */
+private final Map<String, Limit> limits = new LinkedHashMap<>();
 
     public FieldLimits(FileDescriptor file) {
         this.file = file;
@@ -48,7 +50,7 @@ public final class FieldLimits {
 
     /** Limits the number of items in a list, and the length of each in bytes. */
     public FieldLimits list(int items, int bytes, String field) {
-        limits.put(find(field), new Limit(items, bytes));
+        limits.put(find(field).getFullName(), new Limit(items, bytes));
         return this;
     }
 
@@ -66,7 +68,7 @@ public final class FieldLimits {
     }
 
     /** Returns a copy of the limits. A new field must not be unlimited by accident, so each one must be covered. */
-    Map<FieldDescriptor, Limit> covering(Descriptor type) {
+    Map<String, Limit> covering(Descriptor type) {
         requireLimits(type, new LinkedHashSet<>());
         return new LinkedHashMap<>(limits);
     }
@@ -79,7 +81,7 @@ public final class FieldLimits {
             FieldDescriptor.Type kind = field.getType();
             boolean variable =
                     field.isRepeated() || kind == FieldDescriptor.Type.BYTES || kind == FieldDescriptor.Type.STRING;
-            if (variable && !limits.containsKey(field)) {
+            if (variable && !limits.containsKey(field.getFullName())) {
                 throw new IllegalStateException("the field " + field.getFullName() + " has no limit");
             }
             if (kind == FieldDescriptor.Type.MESSAGE) {

@@ -22,15 +22,15 @@ final class ShapeCheck {
     private static final int MAX_ITEMS = 400_000;
 
     private final CodedInputStream in;
-    private final Map<FieldDescriptor, Limit> limits;
+    private final Map<String, Limit> limits;
     private int items;
 
-    private ShapeCheck(CodedInputStream in, Map<FieldDescriptor, Limit> limits) {
+    private ShapeCheck(CodedInputStream in, Map<String, Limit> limits) {
         this.in = in;
         this.limits = limits;
     }
 
-    static void check(ByteString bytes, Descriptor type, Map<FieldDescriptor, Limit> limits) throws IOException {
+    static void check(ByteString bytes, Descriptor type, Map<String, Limit> limits) throws IOException {
         new ShapeCheck(bytes.newCodedInput(), limits).message(type, 0);
     }
 
@@ -45,7 +45,7 @@ final class ShapeCheck {
                 tag != 0 && WireFormat.getTagWireType(tag) != WireFormat.WIRETYPE_END_GROUP;
                 tag = in.readTag()) {
             FieldDescriptor field = field(type, tag);
-            Limit limit = limits.getOrDefault(field, Limit.NONE);
+            Limit limit = limits.getOrDefault(field.getFullName(), Limit.NONE);
             count(field, limit, counts);
             switch (WireFormat.getTagWireType(tag)) {
                 case WireFormat.WIRETYPE_LENGTH_DELIMITED -> content(field, limit, depth);

@@ -2,7 +2,6 @@ package io.quorate.protocol.protobuf;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
@@ -21,9 +20,9 @@ public final class StrictReader<M extends Message> {
     public static final int MAX_DEPTH = 32;
 
     private final M prototype;
-    private final Map<FieldDescriptor, FieldLimits.Limit> limits;
+    private final Map<String, FieldLimits.Limit> limits;
 
-    private StrictReader(M prototype, Map<FieldDescriptor, FieldLimits.Limit> limits) {
+    private StrictReader(M prototype, Map<String, FieldLimits.Limit> limits) {
         this.prototype = prototype;
         this.limits = limits;
     }

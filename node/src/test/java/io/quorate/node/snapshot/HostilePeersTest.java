@@ -15,6 +15,7 @@ import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Height;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** network.md, Snapshots: whatever some peers send, an honest one is enough, and is not penalized. */
@@ -110,6 +111,30 @@ class HostilePeersTest {
         node.bootnode().delayTicks = 19;
 
         assertThat(node.run(1_000)).isEqualTo(RESTORED);
+    }
+
+    @Test
+    void aSlowDownloadWithAnHonestServerIsNotGivenUpForANewerSnapshot() {
+        Offer newer = sample.offer(SnapshotSample.HEIGHT.next());
+        for (Server server : List.of(node.validator(1), node.validator(2))) {
+            server.delayTicks = 19;
+            server.parts = request -> {
+                server.reply = ScriptedSync.offering(newer);
+                return node.part(request);
+            };
+        }
+
+        assertThat(node.run(1_000)).isEqualTo(RESTORED);
+    }
+
+    @Test
+    void afterAnOmissionOnlyThreeServersOfSimilarLatencyScanTheState() {
+        node.bootnode().parts = request -> part(request, true, List.of());
+        List<Server> honest = Stream.generate(node::bootnode).limit(6).toList();
+        honest.forEach(server -> server.delayTicks = 1);
+
+        assertThat(node.run(60)).isEqualTo(RESTORED);
+        assertThat(honest).filteredOn(server -> !server.requests.isEmpty()).hasSize(3);
     }
 
     @Test

@@ -59,6 +59,22 @@ class EmptyBlocksTest {
         assertThat(proposals(solo.fire(Timer.Grace.class))).hasSize(1);
     }
 
+    /** The other validators have started their timers for the transaction, and would give up the view. */
+    @Test
+    void aLeaderWhoseTransactionsHaveExpiredProposesAnEmptyBlockAfterTheGracePeriod() {
+        Solo solo = after(own - 1);
+        Transaction transaction = chain.transaction(1);
+        solo.from(1, new Message.TransactionsMessage(Optional.empty(), List.of(transaction)));
+        Block parent = chain.block(solo.store.head().orElseThrow().block(), own - 1, 1_000 + own);
+        solo.certify(Solo.notarizes(own - 1, own - 2, parent), 1, 2, 3);
+
+        solo.clock = transaction.expiry().plus(Duration.ofMillis(1));
+        solo.propose(parent, own - 1, own - 2).fire(Timer.Grace.class);
+
+        assertThat(proposals(solo)).hasSize(1);
+        assertThat(proposals(solo).get(0).proposal().block().transactions()).isEmpty();
+    }
+
     @Test
     void withoutAPassTheLeaderWaitsTheInterval() {
         Solo solo = after(own);

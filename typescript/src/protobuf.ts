@@ -63,7 +63,7 @@ function valuesOf(field: DescField, message: object): unknown[] {
   return member;
 }
 
-/** Decodes a message of the module `protocol`, in its canonical encoding only (encodings.md, Protobuf). */
+/** Decodes a message in its canonical encoding only (encodings.md, Protobuf). */
 export function decodeCanonical<D extends DescMessage>(schema: D, bytes: Uint8Array): MessageShape<D> {
   wellFormed(countItems(schema, bytes) <= MAX_ITEMS, `the ${schema.name} has too many items`);
   const message = fromBinary(schema, bytes, { readUnknownFields: false });

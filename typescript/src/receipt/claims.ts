@@ -1,10 +1,11 @@
 // receipts.md, Claims.
-import { hash, toHex, viewOf } from "../bytes.js";
+import { hash, toHex } from "../bytes.js";
 import type { Header } from "../consensus.js";
-import { check } from "../errors.js";
+import { check, messageOf, ReceiptRefusedError } from "../errors.js";
 import { BallotSchema, DecisionSchema } from "../gen/quorate/quorum_pb.js";
+import { PeriodsSchema, type Periods } from "../gen/quorate/records_pb.js";
 import type { EntryClaim } from "../gen/quorate/wire_pb.js";
-import { tryDecode } from "../protobuf.js";
+import { decodeCanonical, tryDecode } from "../protobuf.js";
 import type { Claim } from "./form.js";
 import { listRoot, stateRoot } from "./merkle.js";
 
@@ -17,8 +18,6 @@ const TABLES = new Map([
 ]);
 const TABLE_NAME = /^[a-z][a-z0-9_-]{0,31}\/[a-z][a-z0-9_-]{0,31}$/;
 const MAX_LIFETIME_MILLIS = 3_600_000n;
-const PERIODS_OFFSET = 21;
-const PERIOD_BYTES = 48;
 
 export function tableOf(kind: string): string {
   return TABLES.get(kind) ?? kind;
@@ -86,16 +85,18 @@ function proveGaps({ id, expiryMillis, entry, gaps }: Extract<Claim, { kind: "un
   }
 }
 
-/** `0x01 | since 8 | first 8 | count 4 | (end 8 | next 8 | root 32)*` */
 function readPeriods(record: Uint8Array) {
-  const view = viewOf(record);
-  const count = (record.length - PERIODS_OFFSET) / PERIOD_BYTES;
-  check("proof", record[0] === 1 && count >= 0 && count === view.getUint32(17), "the record is malformed");
-  const since = view.getBigUint64(1);
-  const periods: { start: bigint; end: bigint; root: string }[] = [];
-  for (let offset = PERIODS_OFFSET; offset < record.length; offset += PERIOD_BYTES) {
-    const root = toHex(record.subarray(offset + 16, offset + PERIOD_BYTES));
-    periods.push({ start: periods.at(-1)?.end ?? since, end: view.getBigUint64(offset), root });
+  const { since, first, closed } = decodePeriods(record);
+  const isValid = since < 2n ** 63n && closed.every(({ end, root }) => end < 2n ** 63n && root.length === 32);
+  check("proof", isValid, "the record is malformed");
+  const periods = closed.map(({ end, root }, i) => ({ start: closed[i - 1]?.end ?? since, end, root: toHex(root) }));
+  return { since, first, periods };
+}
+
+function decodePeriods(record: Uint8Array): Periods {
+  try {
+    return decodeCanonical(PeriodsSchema, record);
+  } catch (error) {
+    throw new ReceiptRefusedError("proof", `the record is malformed: ${messageOf(error)}`);
   }
-  return { since, first: view.getBigUint64(9), periods };
 }

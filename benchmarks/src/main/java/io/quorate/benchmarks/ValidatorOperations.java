@@ -7,7 +7,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signer;
@@ -37,7 +37,7 @@ final class ValidatorOperations {
         Signer key = LedgerState.signer("joining " + number);
         byte[] statement =
                 KeyProofs.join(state.chain(), LedgerState.key(LedgerState.outsider(number)), key.publicKey());
-        return new StakingOperation.Join(key.publicKey(), key.sign(statement));
+        return StakingCalls.join(key.publicKey(), key.sign(statement));
     }
 
     /** A validator replaces its consensus key. */
@@ -46,7 +46,7 @@ final class ValidatorOperations {
         Signer next = LedgerState.signer("rotated " + number);
         byte[] statement = KeyProofs.rotation(
                 state.chain(), LedgerState.key(LedgerState.account(number)), old.publicKey(), next.publicKey());
-        return new StakingOperation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
+        return StakingCalls.rotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
     }
 
     /** One of the {@value #APPROVERS} approvals of a proposal that sets the stake of the fourth member. */

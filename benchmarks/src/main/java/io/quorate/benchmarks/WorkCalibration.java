@@ -2,7 +2,7 @@ package io.quorate.benchmarks;
 
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.staking.StakingOperation.RotateKey;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
@@ -11,12 +11,9 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.modules.values.KvOperation.DeleteValue;
-import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
@@ -45,7 +42,7 @@ public final class WorkCalibration {
     private static final long FAR_DEADLINE = 1L << 40;
 
     /** Not ASCII, which is faster to decode. */
-    private static final String LONG_VOTE = "\u00e9".repeat(QuorumOperation.MAX_VOTE_BYTES / 2);
+    private static final String LONG_VOTE = "\u00e9".repeat(QuorumCalls.MAX_VOTE_BYTES / 2);
 
     private static final PublicKey SENDER = LedgerState.key(LedgerState.account(0));
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -68,10 +65,10 @@ public final class WorkCalibration {
 
     private void values() {
         prepare(VALUES, 250, i -> put("k" + i, 8));
-        prepare(1, 1, i -> put("long", KvOperation.MAX_VALUE_BYTES));
+        prepare(1, 1, i -> put("long", KvCalls.MAX_VALUE_BYTES));
         measure("new values, one per transaction", 1, i -> put("n" + i, 8));
         measure("new values, 250 per transaction", 250, i -> put("n" + i, 8));
-        measure("failing reads of 32 KiB", 1, i -> new DeleteValue(own("long"), Optional.of(Bytes.ofText("x"))));
+        measure("failing reads of 32 KiB", 1, i -> KvCalls.deleteIfEqual(own("long"), Bytes.ofText("x")));
     }
 
     private void signatures() {
@@ -80,7 +77,7 @@ public final class WorkCalibration {
             // A key that no cache knows, in each run.
             PublicKey next = LedgerState.key("next " + keys++);
             Signature byOld = old.sign(KeyProofs.rotation(state.chain(), SENDER, old.publicKey(), next));
-            return new RotateKey(next, byOld, byOld);
+            return StakingCalls.rotateKey(next, byOld, byOld);
         });
     }
 
@@ -110,16 +107,16 @@ public final class WorkCalibration {
     }
 
     private static Operation put(String key, int bytes) {
-        return new PutValue(own(key), Bytes.of(new byte[bytes]), Optional.empty());
+        return KvCalls.put(own(key), Bytes.of(new byte[bytes]));
     }
 
     private static Operation vote(int instance, String topic, String value) {
-        return new CastVote(IDS.get(instance), own(topic), value, Optional.empty());
+        return QuorumCalls.vote(IDS.get(instance), own(topic), value, Optional.empty());
     }
 
     private static Operation open(String topic, Electorate electorate, QuorumKind quorum, long deadlineMillis) {
         BallotRule ballot = new BallotRule.Open(Optional.of(new BlockTime(deadlineMillis)));
-        return new OpenDecision(own(topic), new DecisionRules(electorate, quorum, Weighting.EQUAL, ballot));
+        return QuorumCalls.open(own(topic), new DecisionRules(electorate, quorum, Weighting.EQUAL, ballot));
     }
 
     private Transaction transaction(int number, int each, IntFunction<Operation> operation) {
@@ -127,7 +124,10 @@ public final class WorkCalibration {
                 .mapToObj(operation)
                 .toArray(Operation[]::new);
         return state.transaction(
-                operations[0] instanceof CastVote vote ? LedgerState.key(vote.instanceId()) : SENDER, operations);
+                operations[0].call() instanceof QuorumProto.Call call && call.hasVote()
+                        ? LedgerState.key(call.getVote().getInstanceId())
+                        : SENDER,
+                operations);
     }
 
     private void prepare(int count, int each, IntFunction<Operation> operation) {

@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.modules.approvals.Request;
 import io.quorate.modules.approvals.VoteSignature;
@@ -15,10 +15,10 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumModule;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
-import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -52,14 +52,14 @@ public enum Workload {
     OPEN_DECISION {
         @Override
         Operation operation(LedgerState state, int number) {
-            return new QuorumOperation.OpenDecision(own("new-" + number), DecisionRules.ofFirst(3));
+            return QuorumCalls.open(own("new-" + number), DecisionRules.ofFirst(3));
         }
     },
     /** Casts open votes, one for each instance, {@value #VOTES} on each decision. */
     CAST_VOTE {
         @Override
         Operation operation(LedgerState state, int number) {
-            return new QuorumOperation.CastVote(
+            return QuorumCalls.vote(
                     instance(number), own("decision-" + number / VOTES), "value-" + number % 3, Optional.of(INSTANCES));
         }
     },
@@ -90,15 +90,12 @@ public enum Workload {
                     QuorumKind.SUPERMAJORITY,
                     Weighting.STAKE,
                     BallotRule.withoutDeadline());
-            state.run(transactions(
-                    state,
-                    BLOCK / VOTES,
-                    number -> new QuorumOperation.OpenDecision(own("decision-" + number), rules)));
+            state.run(transactions(state, BLOCK / VOTES, number -> QuorumCalls.open(own("decision-" + number), rules)));
         }
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new QuorumOperation.CastVote(
+            return QuorumCalls.vote(
                     instance(number), own("decision-" + number / VOTES), "value-" + number % 3, Optional.empty());
         }
     },
@@ -125,7 +122,7 @@ public enum Workload {
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new QuorumOperation.RevealBallot(
+            return QuorumCalls.reveal(
                     instance(number), own("decision-" + number / VOTES), "value-" + number % 3, nonce(number));
         }
     },
@@ -163,7 +160,7 @@ public enum Workload {
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new QuorumOperation.CancelDecision(own("request-" + number));
+            return QuorumCalls.cancel(own("request-" + number));
         }
     },
     /** Puts values of 32 bytes under new keys. */
@@ -184,7 +181,7 @@ public enum Workload {
     DELETE_VALUE {
         @Override
         Operation operation(LedgerState state, int number) {
-            return new KvOperation.DeleteValue(own("key-" + number), Optional.empty());
+            return KvCalls.delete(own("key-" + number));
         }
     },
     /** Prunes decisions that {@value #VOTES} votes each have closed, after the retention time. */
@@ -201,7 +198,7 @@ public enum Workload {
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new QuorumOperation.PruneDecision(closed(number));
+            return QuorumCalls.prune(closed(number));
         }
     },
     /** The cost of pruning for each vote: the block deletes as many votes as other workloads have operations. */
@@ -247,7 +244,7 @@ public enum Workload {
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new StakingOperation.Leave();
+            return StakingCalls.leave();
         }
     },
     /** Validators that were jailed in the previous epoch ask to be unjailed. */
@@ -273,7 +270,7 @@ public enum Workload {
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new StakingOperation.Unjail();
+            return StakingCalls.unjail();
         }
     },
     /**
@@ -400,7 +397,7 @@ public enum Workload {
         state.run(IntStream.range(0, decisions * VOTES)
                 .mapToObj(number -> state.transaction(
                         LedgerState.key(instance(number % INSTANCES)),
-                        new QuorumOperation.CastVote(
+                        QuorumCalls.vote(
                                 instance(number % INSTANCES), closed(number / VOTES), "value", Optional.of(majority))))
                 .toList());
         state.advanceTo(state.time()
@@ -423,8 +420,7 @@ public enum Workload {
                 QuorumKind.MAJORITY,
                 Weighting.EQUAL,
                 new BallotRule.Secret(COMMIT_DEADLINE, COMMIT_DEADLINE.plus(Duration.ofHours(1))));
-        state.run(transactions(
-                state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision(own("decision-" + number), rules)));
+        state.run(transactions(state, BLOCK / VOTES, number -> QuorumCalls.open(own("decision-" + number), rules)));
     }
 
     /** Each request lists its voters and as many others, so that their votes leave it open. */
@@ -438,7 +434,7 @@ public enum Workload {
                     QuorumKind.SUPERMAJORITY,
                     Weighting.EQUAL,
                     BallotRule.withoutDeadline());
-            return new QuorumOperation.OpenDecision(own("request-" + request), rules, Optional.of(REQUEST));
+            return QuorumCalls.open(own("request-" + request), rules, Optional.of(REQUEST));
         }));
     }
 
@@ -446,12 +442,12 @@ public enum Workload {
     private static Operation signed(LedgerState state, int number, Optional<String> value) {
         VoteStatement statement = new VoteStatement(
                 state.chain(), own("request-" + number / VOTES), REQUEST, instance(number), value, "");
-        return QuorumOperation.relay(statement, VoteSignature.sign(LedgerState.signer(instance(number)), statement));
+        return QuorumCalls.relay(statement, VoteSignature.sign(LedgerState.signer(instance(number)), statement));
     }
 
     private static Operation commit(LedgerState state, int number) {
         String decision = own("decision-" + number / VOTES);
-        return new QuorumOperation.CommitBallot(
+        return QuorumCalls.commit(
                 instance(number),
                 decision,
                 Commitment.of(state.chain(), decision, instance(number), "value-" + number % 3, nonce(number)));
@@ -463,7 +459,7 @@ public enum Workload {
     }
 
     private static Operation put(String key) {
-        return new KvOperation.PutValue(key, Bytes.of(new byte[32]), Optional.empty());
+        return KvCalls.put(key, Bytes.of(new byte[32]));
     }
 
     private static String instance(int number) {

@@ -2,10 +2,10 @@ package io.quorate.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.quorate.chain.proto.StakingProto;
+import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -48,14 +48,14 @@ class WorkloadTest {
 
     @Test
     void everyKindOfOperationIsMeasured() {
-        Set<Class<?>> measured = Arrays.stream(Workload.values())
-                .map(kind -> kind.operation(kind.genesis(), 0).getClass())
+        Set<FieldDescriptor> measured = Arrays.stream(Workload.values())
+                .flatMap(kind -> kind.operation(kind.genesis(), 0).call().getAllFields().keySet().stream())
                 .collect(Collectors.toSet());
 
         assertThat(measured)
-                .contains(QuorumOperation.class.getPermittedSubclasses())
-                .contains(KvOperation.class.getPermittedSubclasses())
-                .contains(StakingOperation.class.getPermittedSubclasses())
-                .contains(SubmitEvidence.class);
+                .containsAll(QuorumProto.Call.getDescriptor().getFields())
+                .containsAll(KvProto.Call.getDescriptor().getFields())
+                .containsAll(StakingProto.Call.getDescriptor().getFields())
+                .containsAll(StakingProto.SubmitEvidence.getDescriptor().getFields());
     }
 }

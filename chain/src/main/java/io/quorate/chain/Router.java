@@ -10,11 +10,12 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.ChainProto;
+import io.quorate.chain.proto.StakingProto;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.ChainRules;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.StakingContext;
-import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.StakingRules;
 import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 /** One version of each of a chain's modules, by name, and the chain's own modules. Immutable. */
 final class Router implements ModuleChecks {
     private static final List<String> OWN =
-            List.of(StakingOperation.MODULE, SubmitEvidence.MODULE, Members.MODULE, Governance.MODULE);
+            List.of(StakingCalls.MODULE, SubmitEvidence.MODULE, Members.MODULE, Governance.MODULE);
 
     /** The chain's own modules, and the prefixes of its events. */
     private static final List<String> RESERVED = Stream.concat(OWN.stream(), Stream.of("chain", "epoch", "validator"))
@@ -132,8 +133,8 @@ final class Router implements ModuleChecks {
      */
     Call decode(ChainProto.Operation operation, boolean alone) {
         switch (operation.getModule()) {
-            case StakingOperation.MODULE -> {
-                StakingOperation call = StakingOperation.decode(operation.getCall());
+            case StakingCalls.MODULE -> {
+                StakingProto.Call call = StakingCalls.decode(operation.getCall());
                 return privileged(context -> StakingRules.execute(context, call));
             }
             case SubmitEvidence.MODULE -> {

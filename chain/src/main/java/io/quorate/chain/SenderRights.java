@@ -9,7 +9,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Transaction;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class SenderRights {
                 || transaction.operations().isEmpty()
                 || isAlone(Governance.MODULE, transaction)
                 || SubmitEvidence.isAloneIn(transaction)
-                || (sender.has(Role.OWNER) && isAlone(StakingOperation.MODULE, transaction));
+                || (sender.has(Role.OWNER) && isAlone(StakingCalls.MODULE, transaction));
     }
 
     static Optional<Application.Share> share(Sender sender, Transaction transaction) {

@@ -2,8 +2,8 @@ package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation.RotateKey;
 import io.quorate.chain.work.Price;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
@@ -21,8 +21,11 @@ class BlockWorkTest {
     @Test
     void signatureChecksOfFailingTransactionsCountAgainstTheBlock() {
         MemberChain chain = MemberChain.of(1, 1, 1, 1);
-        RotateKey good = MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("next"));
-        RotateKey bad = new RotateKey(good.newKey(), good.byOld(), good.byOld());
+        Operation good = MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("next"));
+        Operation bad = MemberChain.altered(
+                good,
+                call -> call.getRotateKeyBuilder()
+                        .setNewKeySignature(call.getRotateKey().getOldKeySignature()));
         assertThat(chain.fail("a", bad)).isEqualTo("INVALID_PROOF");
         List<Transaction> block = Stream.generate(() -> chain.transaction("a operator", bad))
                 .limit(3_150)

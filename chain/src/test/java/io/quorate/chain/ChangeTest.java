@@ -2,15 +2,14 @@ package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto;
+import io.quorate.chain.proto.StakingProto;
 import io.quorate.chain.staking.ActivationQueue;
-import io.quorate.chain.staking.StakingOperation.Join;
-import io.quorate.chain.staking.StakingOperation.Leave;
-import io.quorate.chain.staking.StakingOperation.RotateKey;
-import io.quorate.chain.staking.StakingOperation.Unjail;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
@@ -41,7 +40,7 @@ class ChangeTest {
     void aLeavingValidatorStaysInTheSetUntilTheEpochEnds() {
         MemberChain chain = MemberChain.of(10, 10, 5);
 
-        chain.succeed("c", new Leave());
+        chain.succeed("c", StakingCalls.leave());
 
         assertThat(chain.status("c")).isEqualTo(ValidatorStatus.LEAVING);
         chain.endEpoch();
@@ -57,7 +56,7 @@ class ChangeTest {
     @Test
     void aJoinMustBeSignedByTheConsensusKeyForTheAccount() {
         MemberChain chain = MemberChain.of(10, 10).admitting(4, "x", "y");
-        Join ofX = MemberChain.join("x");
+        Operation ofX = MemberChain.join("x");
 
         assertThat(chain.fail("y", MemberChain.join("x", MemberChain.votes("y"))))
                 .isEqualTo("INVALID_PROOF");
@@ -72,7 +71,7 @@ class ChangeTest {
                 .isEqualTo("KEY_TAKEN");
         chain.succeed("x", MemberChain.join("x"));
         chain.endEpoch();
-        chain.succeed("x", new Leave());
+        chain.succeed("x", StakingCalls.leave());
         chain.endEpoch();
         assertThat(chain.fail("y", MemberChain.join("y", MemberChain.votes("x"))))
                 .isEqualTo("KEY_TAKEN");
@@ -81,16 +80,20 @@ class ChangeTest {
     @Test
     void aConsensusKeyMustBeCanonical() {
         MemberChain chain = MemberChain.of(10, 10).admitting(4, "x");
-        Join good = MemberChain.join("x");
+        Operation good = MemberChain.join("x");
 
-        assertThat(chain.fail("x", new Join(PublicKey.of(new byte[32]), good.proof())))
+        assertThat(chain.fail(
+                        "x",
+                        MemberChain.altered(
+                                good,
+                                call -> call.getJoinBuilder().setConsensusKey(ByteString.copyFrom(new byte[32])))))
                 .isEqualTo("INVALID_KEY");
     }
 
     @Test
     void theLastValidatorStaysUntilAnotherJoins() {
         MemberChain chain = MemberChain.of(10).admitting(4, "x");
-        chain.succeed("a", new Leave());
+        chain.succeed("a", StakingCalls.leave());
 
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:10");
@@ -126,17 +129,17 @@ class ChangeTest {
         MemberChain chain = MemberChain.of(10, 10, 10, 10).admitting(4, "x").admitting(0, "nobody");
 
         assertThat(chain.fail("nobody", MemberChain.join("nobody"))).isEqualTo("NOT_A_VALIDATOR");
-        assertThat(chain.fail("x", new Leave())).isEqualTo("NOT_A_VALIDATOR");
-        assertThat(chain.fail("x", new Unjail())).isEqualTo("NOT_A_VALIDATOR");
+        assertThat(chain.fail("x", StakingCalls.leave())).isEqualTo("NOT_A_VALIDATOR");
+        assertThat(chain.fail("x", StakingCalls.unjail())).isEqualTo("NOT_A_VALIDATOR");
         assertThat(chain.fail("a", MemberChain.join("a"))).isEqualTo("ALREADY_A_VALIDATOR");
-        assertThat(chain.fail("a", new Unjail())).isEqualTo("NOT_JAILED");
-        chain.succeed("a", new Leave());
-        assertThat(chain.fail("a", new Leave())).isEqualTo("CHANGE_PENDING");
+        assertThat(chain.fail("a", StakingCalls.unjail())).isEqualTo("NOT_JAILED");
+        chain.succeed("a", StakingCalls.leave());
+        assertThat(chain.fail("a", StakingCalls.leave())).isEqualTo("CHANGE_PENDING");
         assertThat(chain.fail("a", MemberChain.join("a"))).isEqualTo("CHANGE_PENDING");
         chain.submitEvidence(chain.invalidProposal("b", ONE, 3));
-        assertThat(chain.fail("b", new Leave())).isEqualTo("JAILED");
+        assertThat(chain.fail("b", StakingCalls.leave())).isEqualTo("JAILED");
         chain.submitEvidence(chain.equivocation("b", ONE, 3));
-        assertThat(chain.fail("b", new Leave())).isEqualTo("TOMBSTONED");
+        assertThat(chain.fail("b", StakingCalls.leave())).isEqualTo("TOMBSTONED");
     }
 
     // ---- the activation queue
@@ -159,7 +162,7 @@ class ChangeTest {
     @Test
     void theFirstInTheQueueIsProcessedWhateverItsPower() {
         MemberChain chain = MemberChain.of(10, 100, 10).admitting(1, "x");
-        chain.succeed("b", new Leave());
+        chain.succeed("b", StakingCalls.leave());
         chain.succeed("x", MemberChain.join("x"));
 
         chain.endEpoch();
@@ -172,7 +175,7 @@ class ChangeTest {
     void aSmallChangeDoesNotOvertakeALargeOne() {
         MemberChain chain = MemberChain.of(30, 30, 30).admitting(1, "x", "y");
         chain.succeed("x", MemberChain.join("x"));
-        chain.succeed("a", new Leave());
+        chain.succeed("a", StakingCalls.leave());
         chain.succeed("y", MemberChain.join("y"));
         assertThat(chain.staking().pendingChanges())
                 .as("what the next three epochs then bring")
@@ -199,7 +202,7 @@ class ChangeTest {
             chain.endEpoch();
         }
         for (String name : List.of("a", "b", "c")) {
-            chain.succeed(name, new Leave());
+            chain.succeed(name, StakingCalls.leave());
         }
         while (chain.set().size() > 4) {
             chain.endEpoch();
@@ -216,7 +219,7 @@ class ChangeTest {
         MemberChain chain = MemberChain.of(10, 10, 10);
         GovernanceProto.Proposal proposal = chain.propose(MemberChain.setStake("b", 7));
         chain.approve(proposal, "c");
-        chain.succeed("c", new Leave());
+        chain.succeed("c", StakingCalls.leave());
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:10 b:10");
 
@@ -261,7 +264,7 @@ class ChangeTest {
         chain.submitEvidence(chain.invalidProposal("d", ONE, 3));
         chain.endEpoch();
 
-        assertThat(chain.fail("d", new Unjail())).isEqualTo("NO_STAKE");
+        assertThat(chain.fail("d", StakingCalls.unjail())).isEqualTo("NO_STAKE");
     }
 
     // ---- keys
@@ -269,7 +272,7 @@ class ChangeTest {
     @Test
     void aRotatedKeyTakesEffectWithTheNextSet() {
         MemberChain chain = MemberChain.of(10, 10);
-        RotateKey rotation = MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("new a"));
+        Operation rotation = MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("new a"));
 
         chain.succeed("a", rotation);
 
@@ -285,12 +288,25 @@ class ChangeTest {
     @Test
     void aRotationMustBeSignedByTheOldAndTheNewKey() {
         MemberChain chain = MemberChain.of(10, 10);
-        RotateKey good = MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("n"));
-        RotateKey byOthers = MemberChain.rotation("a", MemberChain.votes("b"), MemberChain.votes("n"));
+        Operation good = MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("n"));
+        StakingProto.Call byOthers =
+                (StakingProto.Call) MemberChain.rotation("a", MemberChain.votes("b"), MemberChain.votes("n"))
+                        .call();
 
-        assertThat(chain.fail("a", new RotateKey(good.newKey(), byOthers.byOld(), good.byNew())))
+        assertThat(chain.fail(
+                        "a",
+                        MemberChain.altered(
+                                good,
+                                call -> call.getRotateKeyBuilder()
+                                        .setOldKeySignature(
+                                                byOthers.getRotateKey().getOldKeySignature()))))
                 .isEqualTo("INVALID_PROOF");
-        assertThat(chain.fail("a", new RotateKey(good.newKey(), good.byOld(), good.byOld())))
+        assertThat(chain.fail(
+                        "a",
+                        MemberChain.altered(
+                                good,
+                                call -> call.getRotateKeyBuilder()
+                                        .setNewKeySignature(call.getRotateKey().getOldKeySignature()))))
                 .isEqualTo("INVALID_PROOF");
         assertThat(chain.fail("b", good)).as("of another account").isEqualTo("INVALID_PROOF");
         assertThat(chain.fail("a", MemberChain.rotation("a", MemberChain.votes("a"), MemberChain.votes("b"))))

@@ -3,7 +3,7 @@ package io.quorate.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockDefect;
@@ -52,9 +52,10 @@ class EvidenceLimitTest {
 
     @Test
     void evidenceBesideOtherOperationsDoesNotCountTowardsTheLimit() {
-        Transaction mixed = chain.transaction(MemberChain.operator("a"), new Leave(), new SubmitEvidence(forged()));
+        Transaction mixed =
+                chain.transaction(MemberChain.operator("a"), StakingCalls.leave(), new SubmitEvidence(forged()));
         assertThat(chain.ledger().isEvidence(mixed)).isFalse();
-        assertThat(chain.ledger().isEvidence(chain.transaction(MemberChain.operator("a"), new Leave())))
+        assertThat(chain.ledger().isEvidence(chain.transaction(MemberChain.operator("a"), StakingCalls.leave())))
                 .isFalse();
         assertThat(chain.ledger().isEvidence(evidenceTransactions(1).get(0))).isTrue();
     }

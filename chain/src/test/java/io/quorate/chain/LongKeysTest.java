@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
@@ -45,7 +45,7 @@ class LongKeysTest {
     private static final SignatureScheme HYBRID = scheme("ed25519+ml-dsa-65");
     private static final Signer ANNA = DevelopmentKeys.ALICE.operator(HYBRID).signer();
     private static final Genesis GENESIS = MemberChain.genesis(true, List.of(MemberChain.founder("a", 10)));
-    private static final byte[] LEAVE = new StakingOperation.Leave().encode();
+    private static final byte[] LEAVE = StakingCalls.leave().encode();
 
     private static SignatureScheme scheme(String name) {
         return SignatureSchemes.byId(name).orElseThrow();

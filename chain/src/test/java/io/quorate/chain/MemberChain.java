@@ -30,15 +30,14 @@ import io.quorate.chain.proto.GovernanceProto.Tally;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
-import io.quorate.chain.slashing.Slashed;
+import io.quorate.chain.proto.StakingProto;
+import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.snapshot.RestartState;
 import io.quorate.chain.staking.ConsensusKeys;
 import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.chain.staking.StakingOperation.Join;
-import io.quorate.chain.staking.StakingOperation.RotateKey;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.chain.state.Overlay;
@@ -346,17 +345,17 @@ public class MemberChain {
         return Operation.of("notes", StringValue.of(name));
     }
 
-    public static Join join(String member) {
+    public static Operation join(String member) {
         return join(member, votes(member));
     }
 
-    static Join join(String member, Signer key) {
-        return new Join(key.publicKey(), key.sign(KeyProofs.join(ID, account(member), key.publicKey())));
+    static Operation join(String member, Signer key) {
+        return StakingCalls.join(key.publicKey(), key.sign(KeyProofs.join(ID, account(member), key.publicKey())));
     }
 
-    public static RotateKey rotation(String member, Signer old, Signer next) {
+    public static Operation rotation(String member, Signer old, Signer next) {
         byte[] statement = KeyProofs.rotation(ID, account(member), old.publicKey(), next.publicKey());
-        return new RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
+        return StakingCalls.rotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
     }
 
     public static Consumer<Action.Builder> setStake(String member, long stake) {
@@ -516,7 +515,7 @@ public class MemberChain {
     }
 
     static PublicKey senderOf(String member, Operation operation) {
-        return operation instanceof StakingOperation.Leave ? account(member) : operator(member);
+        return operation.equals(StakingCalls.leave()) ? account(member) : operator(member);
     }
 
     /** Executes a member's transaction that must succeed, and returns the encoded result of its last operation. */
@@ -538,9 +537,13 @@ public class MemberChain {
     }
 
     /** Submits evidence that must be accepted. */
-    public Slashed submitEvidence(Evidence evidence) {
+    public List<Slash> submitEvidence(Evidence evidence) {
         String member = genesis.members().get(0).name();
-        return Slashed.decode(succeed(member, new SubmitEvidence(evidence)));
+        return Result.decode(StakingProto.Slashed.getDefaultInstance(), succeed(member, new SubmitEvidence(evidence)))
+                .getSlashesList()
+                .stream()
+                .map(Slash::of)
+                .toList();
     }
 
     /** {@link #OK}, the code of the failure, or "invalid block: " and the code of the rejection. */
@@ -805,5 +808,12 @@ public class MemberChain {
     /** The {@link #validators} in one line: {@code a:10 b:20}. */
     String members() {
         return String.join(" ", validators());
+    }
+
+    /** A copy of a staking operation whose call was changed. */
+    static Operation altered(Operation operation, Consumer<StakingProto.Call.Builder> change) {
+        StakingProto.Call.Builder call = ((StakingProto.Call) operation.call()).toBuilder();
+        change.accept(call);
+        return Operation.of(StakingCalls.MODULE, call.build());
     }
 }

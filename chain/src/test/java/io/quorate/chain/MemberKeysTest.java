@@ -25,7 +25,7 @@ import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
@@ -81,7 +81,7 @@ class MemberKeysTest {
         assertThat(chain.send("ci", write("b/builds/7"))).isEqualTo(OK);
         assertThat(chain.send("ci", write("b/release-7"))).isEqualTo("FORBIDDEN");
         assertThat(chain.send("ci", chain.register("b/second", "second"))).isEqualTo("NOT_AN_OPERATOR");
-        assertThat(chain.send("ci", new StakingOperation.Unjail())).isEqualTo("WRONG_ROLE");
+        assertThat(chain.send("ci", StakingCalls.unjail())).isEqualTo("WRONG_ROLE");
     }
 
     @Test
@@ -219,7 +219,7 @@ class MemberKeysTest {
 
     @Test
     void onlyTheOwnerLeavesAndTheMemberReturnsOnlyByAProposal() {
-        assertThat(chain.send("d operator", new StakingOperation.Leave())).isEqualTo("WRONG_ROLE");
+        assertThat(chain.send("d operator", StakingCalls.leave())).isEqualTo("WRONG_ROLE");
         chain.ask("d", action -> action.getLeaveBuilder());
         chain.endEpoch();
         assertThat(chain.send("d operator", MemberChain.join("d"))).isEqualTo("MEMBER_LEFT");

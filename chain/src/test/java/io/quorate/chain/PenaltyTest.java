@@ -8,11 +8,8 @@ import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.Slash.Reason;
 import io.quorate.chain.slashing.SlashRecords;
-import io.quorate.chain.slashing.Slashed;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation.Join;
-import io.quorate.chain.staking.StakingOperation.Leave;
-import io.quorate.chain.staking.StakingOperation.Unjail;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signature;
@@ -45,7 +42,7 @@ class PenaltyTest {
         assertThat(chain.set().size()).as("until the epoch ends").isEqualTo(4);
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:1000 b:1000 c:1000");
-        assertThat(chain.fail("d", new Unjail())).isEqualTo("TOMBSTONED");
+        assertThat(chain.fail("d", StakingCalls.unjail())).isEqualTo("TOMBSTONED");
         assertThat(chain.fail("d", MemberChain.join("d"))).isEqualTo("TOMBSTONED");
     }
 
@@ -79,11 +76,13 @@ class PenaltyTest {
 
         assertThat(chain.stake("d")).isEqualTo(990);
         assertThat(chain.status("d")).isEqualTo(ValidatorStatus.JAILED);
-        assertThat(chain.fail("d", new Unjail())).as("it sits out an epoch").isEqualTo("TOO_EARLY");
+        assertThat(chain.fail("d", StakingCalls.unjail()))
+                .as("it sits out an epoch")
+                .isEqualTo("TOO_EARLY");
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:1000 b:1000 c:1000");
         assertThat(chain.fail("d", MemberChain.join("d"))).isEqualTo("JAILED");
-        chain.succeed("d", new Unjail());
+        chain.succeed("d", StakingCalls.unjail());
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:1000 b:1000 c:1000 d:990");
         assertThat(chain.status("d")).isEqualTo(ValidatorStatus.ACTIVE);
@@ -156,9 +155,9 @@ class PenaltyTest {
         Evidence ofRed = chain.collusion(ONE, 9, "a", "b", "c", "d");
         chain.submitEvidence(chain.equivocation("a", ONE, 7));
 
-        Slashed result = chain.submitEvidence(ofRed);
+        List<Slash> result = chain.submitEvidence(ofRed);
 
-        assertThat(result.slashes())
+        assertThat(result)
                 .as("the result lists all penalties")
                 .extracting(
                         Slash::account, Slash::reason, slash -> slash.penalty().units())
@@ -348,7 +347,7 @@ class PenaltyTest {
     @Test
     void stakeStaysSlashableAfterTheValidatorLeft() {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
-        chain.succeed("d", new Leave());
+        chain.succeed("d", StakingCalls.leave());
         chain.endEpoch();
         chain.endEpoch();
 
@@ -365,10 +364,10 @@ class PenaltyTest {
         MemberChain chain = MemberChain.of(1_000, 1_000, 1_000, 1_000);
         Evidence evidence = chain.equivocation("d", ONE, 7);
 
-        Slashed result = chain.submitEvidence(evidence);
+        List<Slash> result = chain.submitEvidence(evidence);
 
         Slash slash = chain.staking().slashes(0, 1).get(0);
-        assertThat(result).isEqualTo(new Slashed(List.of(slash)));
+        assertThat(result).containsExactly(slash);
         assertThat(slash.account()).isEqualTo(MemberChain.account("d"));
         assertThat(slash.key()).isEqualTo(MemberChain.votes("d").publicKey());
         assertThat(slash.reason()).isEqualTo(Reason.EQUIVOCATION);
@@ -412,7 +411,7 @@ class PenaltyTest {
 
         assertThat(chain.members()).isEqualTo("b:990");
         assertThat(chain.events("validator.kept")).hasSize(1);
-        chain.succeed("b", new Unjail());
+        chain.succeed("b", StakingCalls.unjail());
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("b:990");
         assertThat(chain.status("b")).isEqualTo(ValidatorStatus.ACTIVE);
@@ -432,7 +431,7 @@ class PenaltyTest {
     @Test
     void aJailingCancelsAPendingJoin() {
         MemberChain chain = MemberChain.of(10, 10, 10, 10);
-        chain.succeed("d", new Leave());
+        chain.succeed("d", StakingCalls.leave());
         chain.endEpoch();
         chain.approve(chain.propose(MemberChain.setStake("d", 10)), "a", "b");
         chain.succeed("d", MemberChain.join("d"));
@@ -448,7 +447,7 @@ class PenaltyTest {
     void evidenceMustBeAloneInItsTransaction() {
         MemberChain chain = MemberChain.of(10, 10);
 
-        assertThat(chain.fail("a", new Unjail(), new SubmitEvidence(chain.equivocation("b", ONE, 7))))
+        assertThat(chain.fail("a", StakingCalls.unjail(), new SubmitEvidence(chain.equivocation("b", ONE, 7))))
                 .isEqualTo("MALFORMED_OPERATION");
     }
 
@@ -472,8 +471,8 @@ class PenaltyTest {
         chain.submitEvidence(chain.equivocation(MemberChain.votes("d"), ONE, 7));
 
         assertThat(chain.stake("d")).isEqualTo(950);
-        Join elsewhere = MemberChain.join("b", MemberChain.votes("d"));
-        chain.succeed("b", new Leave());
+        Operation elsewhere = MemberChain.join("b", MemberChain.votes("d"));
+        chain.succeed("b", StakingCalls.leave());
         chain.endEpoch();
         chain.approve(chain.propose(MemberChain.setStake("b", 1_000)), "a", "c");
         assertThat(chain.fail("b", elsewhere)).isEqualTo("KEY_TAKEN");

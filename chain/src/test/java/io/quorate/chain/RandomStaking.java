@@ -2,8 +2,7 @@ package io.quorate.chain;
 
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation.Leave;
-import io.quorate.chain.staking.StakingOperation.Unjail;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.protocol.types.Epoch;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,8 +47,8 @@ public final class RandomStaking {
         String name = NAMES.get(random.nextInt(NAMES.size()));
         switch (random.nextInt(7)) {
             case 0, 1 -> chain.apply(name, MemberChain.join(name));
-            case 2 -> chain.apply(name, new Leave());
-            case 3 -> chain.apply(name, new Unjail());
+            case 2 -> chain.apply(name, StakingCalls.leave());
+            case 3 -> chain.apply(name, StakingCalls.unjail());
             case 4 ->
                 chain.apply(
                         name,

@@ -2,15 +2,13 @@ package io.quorate.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.quorate.chain.StakingModel.Member;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation.Join;
-import io.quorate.chain.staking.StakingOperation.Leave;
-import io.quorate.chain.staking.StakingOperation.Unjail;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;
@@ -143,11 +141,11 @@ class StakingModelTest {
             return switch (random.nextInt(9)) {
                 case 0, 1 -> join(random.nextBoolean() ? any(OUTSIDE) : name, transactions);
                 case 2 -> {
-                    add(transactions, name, "leaves", new Leave());
+                    add(transactions, name, "leaves", StakingCalls.leave());
                     yield model.leave(name);
                 }
                 case 3 -> {
-                    add(transactions, name, "is unjailed", new Unjail());
+                    add(transactions, name, "is unjailed", StakingCalls.unjail());
                     yield model.unjail(name);
                 }
                 case 4 -> rotate(name, transactions);
@@ -186,9 +184,15 @@ class StakingModelTest {
         private Optional<FailureCode> join(String name, List<Transaction> transactions) {
             String key = random.nextInt(4) == 0 ? any(NAMES) : name;
             String provenFor = random.nextInt(8) == 0 ? any(NAMES) : name;
-            Join join = MemberChain.join(provenFor, MemberChain.votes(key));
+            Operation join = MemberChain.join(provenFor, MemberChain.votes(key));
             if (random.nextInt(12) == 0) {
-                add(transactions, name, "joins by no key", new Join(PublicKey.of(new byte[32]), join.proof()));
+                add(
+                        transactions,
+                        name,
+                        "joins by no key",
+                        MemberChain.altered(
+                                join,
+                                call -> call.getJoinBuilder().setConsensusKey(ByteString.copyFrom(new byte[32]))));
                 return model.join(name, StakingModel.NO_KEY, provenFor);
             }
             add(transactions, name, "joins by " + key, join);

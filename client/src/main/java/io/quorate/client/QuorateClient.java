@@ -55,7 +55,7 @@ import java.util.stream.Stream;
  * String instance = arguments[3] + "/program";
  * String topic = arguments[3] + "/deploy";
  * Transaction transaction = new TransactionBuilder(genesis.chain(), client.expiry(Duration.ofMinutes(2)))
- *         .add(new QuorumOperation.CastVote(instance, topic, "yes", Optional.of(1)))
+ *         .add(QuorumCalls.vote(instance, topic, "yes", Optional.of(1)))
  *         .sign(signer);
  * Submission submission = client.submit(transaction, Duration.ofSeconds(30));
  *

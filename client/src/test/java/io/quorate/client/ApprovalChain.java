@@ -19,7 +19,7 @@ import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -103,10 +103,7 @@ final class ApprovalChain {
     void open(String name, Request asked, int required, Optional<BlockTime> deadline) {
         topic = "alice/" + name;
         request = asked;
-        send(
-                ANN,
-                new QuorumOperation.OpenDecision(
-                        topic, policy(required, ALL).rules(now(), deadline), Optional.of(asked)));
+        send(ANN, QuorumCalls.open(topic, policy(required, ALL).rules(now(), deadline), Optional.of(asked)));
     }
 
     void approve(String... voters) {
@@ -122,7 +119,7 @@ final class ApprovalChain {
     }
 
     private void relay(VoteStatement statement) {
-        send(statement.voter(), QuorumOperation.relay(statement, sign(statement.voter(), statement)));
+        send(statement.voter(), QuorumCalls.relay(statement, sign(statement.voter(), statement)));
     }
 
     /** Sends operations with the operator key of an instance's member. */

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
@@ -49,20 +49,19 @@ class ChangedReceiptTest {
     static void aFewReceipts() {
         Signer alice = DevelopmentKeys.ALICE.operator().signer();
         Signer bob = DevelopmentKeys.BOB.operator().signer();
-        Transaction good = CHAIN.transaction(
-                alice, new KvOperation.PutValue("alice/farbe-\u00e4", Bytes.ofText("\"rot\"\n"), Optional.empty()));
-        Transaction bad = CHAIN.transaction(bob, new KvOperation.DeleteValue("bob/farbe", Optional.empty()));
+        Transaction good = CHAIN.transaction(alice, KvCalls.put("alice/farbe-\u00e4", Bytes.ofText("\"rot\"\n")));
+        Transaction bad = CHAIN.transaction(bob, KvCalls.delete("bob/farbe"));
         CHAIN.block(good, bad);
         inclusion = CHAIN.receipt("key", "alice/farbe-\u00e4");
         exclusion = CHAIN.receipt("decision", "no such");
         execution = CHAIN.receipt(good.id());
         failure = CHAIN.receipt(bad.id());
-        Transaction never = CHAIN.transaction(bob, new StakingOperation.Leave());
+        Transaction never = CHAIN.transaction(bob, StakingCalls.leave());
         for (int minute = 0; minute < 4; minute++) {
             CHAIN.endEpoch();
             CHAIN.endEpoch();
             CHAIN.endEpoch();
-            CHAIN.block(CHAIN.transaction(alice, new KvOperation.DeleteValue("alice/none", Optional.empty())));
+            CHAIN.block(CHAIN.transaction(alice, KvCalls.delete("alice/none")));
         }
         unexecuted = CHAIN.unexecuted(never.id(), never.expiry());
         assertThat(((Receipt.Unexecuted) unexecuted.claim()).gaps()).hasSizeGreaterThan(2);
@@ -114,7 +113,7 @@ class ChangedReceiptTest {
         chain.admit(100, DevelopmentKeys.DAVE);
         chain.block(chain.transaction(DevelopmentKeys.DAVE.operator().signer(), chain.join(DevelopmentKeys.DAVE)));
         chain.endEpoch();
-        chain.block(chain.transaction(DevelopmentKeys.ALICE.operator().signer(), new StakingOperation.Leave()));
+        chain.block(chain.transaction(DevelopmentKeys.ALICE.operator().signer(), StakingCalls.leave()));
         chain.endEpoch();
         chain.endEpoch();
         chain.block();

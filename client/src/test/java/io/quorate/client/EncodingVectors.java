@@ -24,7 +24,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.Commitment;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.StateKey;
@@ -78,7 +78,7 @@ final class EncodingVectors {
                 "members and quorum: register alice/ann, and vote yes on alice/lunch with total_instances 1",
                 basic,
                 basic.ledger.registration("alice/ann", VectorChain.signer("ann")),
-                new CastVote("alice/ann", "alice/lunch", "yes", Optional.of(1)));
+                QuorumCalls.vote("alice/ann", "alice/lunch", "yes", Optional.of(1)));
 
         Transaction foreign = valid("signed with ML-DSA", VectorChain.ofScheme(out, "ml-dsa", "ml-dsa-65"), put);
         valid("signed with the hybrid", VectorChain.ofScheme(out, "hybrid", "ed25519+ml-dsa-65"), put);

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
@@ -46,8 +46,8 @@ class FailoverTest {
     private static final String DROP = "";
 
     private final List<HttpServer> servers = new ArrayList<>();
-    private final Transaction transaction = new LedgerChain()
-            .transaction(DevelopmentKeys.ALICE.operator().signer(), new QuorumOperation.PruneDecision("alice/a"));
+    private final Transaction transaction =
+            new LedgerChain().transaction(DevelopmentKeys.ALICE.operator().signer(), QuorumCalls.prune("alice/a"));
 
     /** @param calls the parameters of all calls except probes */
     private record Scripted(String url, List<JsonNode> calls) {}

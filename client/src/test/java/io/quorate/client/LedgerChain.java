@@ -17,7 +17,7 @@ import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.window.Absence;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -207,7 +207,7 @@ final class LedgerChain {
     Operation join(DevelopmentKeys keys) {
         Signer signer = signer(keys, votes);
         byte[] statement = KeyProofs.join(genesis.chain(), keys.owner().publicKey(), signer.publicKey());
-        return new StakingOperation.Join(signer.publicKey(), signer.sign(statement));
+        return StakingCalls.join(signer.publicKey(), signer.sign(statement));
     }
 
     ValidatorSet set() {

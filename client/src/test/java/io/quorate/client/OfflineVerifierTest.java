@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
@@ -46,7 +46,7 @@ class OfflineVerifierTest {
         String instance = member.id() + "/voter";
         Signer key = member.node().signer();
         chain.block(chain.transaction(member.operator().signer(), chain.registration(instance, key)));
-        chain.block(chain.transaction(key, new QuorumOperation.CastVote(instance, "upgrade-7", "yes", Optional.of(3))));
+        chain.block(chain.transaction(key, QuorumCalls.vote(instance, "upgrade-7", "yes", Optional.of(3))));
     }
 
     private void decide() {
@@ -76,7 +76,7 @@ class OfflineVerifierTest {
         chain.block(chain.transaction(
                 ALICE,
                 chain.registration("alice/a", DevelopmentKeys.EVE.operator().signer()),
-                new KvOperation.PutValue("alice/colour", Bytes.ofText("bl\u00fce"), Optional.empty())));
+                KvCalls.put("alice/colour", Bytes.ofText("bl\u00fce"))));
 
         assertThat(proven(chain.receipt("key", "alice/colour")))
                 .startsWith("key \"alice/colour\" has the value \"bl\u00fce\"");
@@ -89,7 +89,7 @@ class OfflineVerifierTest {
 
     @Test
     void aTransactionIsProvenToHaveSucceededOrFailed() {
-        Operation put = new KvOperation.PutValue("alice/k", Bytes.ofText("v"), Optional.empty());
+        Operation put = KvCalls.put("alice/k", Bytes.ofText("v"));
         Transaction good = chain.transaction(ALICE, put);
         Transaction bad = chain.transaction(BOB, put);
         List<TransactionResult> results = chain.block(good, bad);
@@ -110,7 +110,7 @@ class OfflineVerifierTest {
         for (int i = 0; i < 3; i++) {
             chain.block(chain.transaction(joining.get(i).operator().signer(), chain.join(joining.get(i))));
             chain.endEpoch();
-            chain.block(chain.transaction(leaving.get(i).operator().signer(), new StakingOperation.Leave()));
+            chain.block(chain.transaction(leaving.get(i).operator().signer(), StakingCalls.leave()));
             chain.endEpoch();
         }
         chain.endEpoch();

@@ -30,7 +30,7 @@ import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.BlockTime;
@@ -214,7 +214,7 @@ final class PolicyVectors {
         add("withdrawn after the decision").pending(Demand.SIGNATURES, COUNTS, WITHDRAWN, COUNTS);
         chain.approve(DAN);
         add("a late vote makes up for a withdrawal").approved(COUNTS, WITHDRAWN, COUNTS, COUNTS);
-        chain.send(CLEO, new QuorumOperation.WithdrawVote(CLEO, chain.topic, "she has left", Optional.empty()));
+        chain.send(CLEO, QuorumCalls.withdraw(CLEO, chain.topic, "she has left", Optional.empty()));
         add("withdrawn by an operator").unmet(Demand.SIGNATURES, COUNTS, WITHDRAWN, WITHDRAWN, COUNTS);
 
         chain.open("withdrawn");
@@ -245,7 +245,7 @@ final class PolicyVectors {
         chain.approve(ANN, BEN, CLEO);
         add("expired, and no block has closed it", chain.forged().at(deadline).receipt())
                 .unmet(Demand.RESULT, COUNTS, COUNTS, COUNTS);
-        chain.send(ANN, new QuorumOperation.CancelDecision(chain.topic));
+        chain.send(ANN, QuorumCalls.cancel(chain.topic));
         add("cancelled").unmet(Demand.RESULT, COUNTS, COUNTS, COUNTS);
 
         chain.open("split", RELEASE, 4, Optional.empty());
@@ -262,7 +262,7 @@ final class PolicyVectors {
         add("the last millisecond of validity").now(instant.minusMillis(1)).approved(COUNTS, COUNTS, COUNTS);
         add("the end of validity").now(instant).unmet(Demand.VALIDITY, COUNTS, COUNTS, COUNTS);
         chain.vectors.ledger.pause(Duration.ofDays(8));
-        chain.send(ANN, new QuorumOperation.PruneDecision(chain.topic));
+        chain.send(ANN, QuorumCalls.prune(chain.topic));
         add("pruned").unmet(Demand.SIGNED);
     }
 
@@ -278,8 +278,8 @@ final class PolicyVectors {
 
         chain.topic = "alice/unsigned";
         Policy ann = chain.policy(1, List.of(ANN));
-        chain.send(ANN, new QuorumOperation.OpenDecision(chain.topic, ann.rules(chain.now(), Optional.empty())));
-        chain.vectors.send(ANN, new QuorumOperation.CastVote(ANN, chain.topic, APPROVE, Optional.empty()));
+        chain.send(ANN, QuorumCalls.open(chain.topic, ann.rules(chain.now(), Optional.empty())));
+        chain.vectors.send(ANN, QuorumCalls.vote(ANN, chain.topic, APPROVE, Optional.empty()));
         add("an unsigned decision").policy(ann).subjects().unmet(Demand.SIGNED);
     }
 
@@ -311,9 +311,8 @@ final class PolicyVectors {
         hybrid.send(
                 operator,
                 hybrid.ledger.registration(ANN, ann),
-                new QuorumOperation.OpenDecision(
-                        chain.topic, policy.rules(chain.now(), Optional.empty()), Optional.of(RELEASE)),
-                QuorumOperation.relay(statement, VoteSignature.sign(ann, statement)));
+                QuorumCalls.open(chain.topic, policy.rules(chain.now(), Optional.empty()), Optional.of(RELEASE)),
+                QuorumCalls.relay(statement, VoteSignature.sign(ann, statement)));
         Receipt receipt = hybrid.ledger.receipt("decision", chain.topic);
         String text = policy.toJson().toString();
         String address = key.address().toHex();

@@ -14,7 +14,7 @@ import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
@@ -90,8 +90,7 @@ class QuorateClientTest {
     }
 
     private Transaction transaction() {
-        return chain.transaction(
-                DevelopmentKeys.ALICE.operator().signer(), new QuorumOperation.PruneDecision("alice/a"));
+        return chain.transaction(DevelopmentKeys.ALICE.operator().signer(), QuorumCalls.prune("alice/a"));
     }
 
     @Test

@@ -10,7 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Names;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -19,8 +19,7 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.Check;
@@ -162,7 +161,7 @@ final class ReceiptVectors {
         chain.proven("an absent decision", ledger.receipt("decision", "bob/lunch"));
         chain.send(
                 "ben",
-                new OpenDecision(
+                QuorumCalls.open(
                         "bob/lunch",
                         new DecisionRules(
                                 new Electorate.Listed(List.of("alice/ann", "bob/ben")),
@@ -171,7 +170,7 @@ final class ReceiptVectors {
                                 BallotRule.withoutDeadline())));
         List.of("alice/ann", "bob/ben")
                 .forEach(name ->
-                        chain.send(Names.local(name), new CastVote(name, "bob/lunch", "soup", Optional.empty())));
+                        chain.send(Names.local(name), QuorumCalls.vote(name, "bob/lunch", "soup", Optional.empty())));
         Receipt decision = ledger.receipt("decision", "bob/lunch");
         chain.proven("a decision with its electors and ballots", decision);
         chain.proven(
@@ -302,7 +301,7 @@ final class ReceiptVectors {
             DevelopmentKeys joining = List.of(DAVE, EVE, FERDIE).get(i);
             chain.send(joining.operator().signer(), ledger.join(joining));
             ledger.endEpoch();
-            chain.send(List.of(ALICE, BOB, CHARLIE).get(i).operator().signer(), new StakingOperation.Leave());
+            chain.send(List.of(ALICE, BOB, CHARLIE).get(i).operator().signer(), StakingCalls.leave());
             ledger.endEpoch();
         }
         ledger.endEpoch();

@@ -19,7 +19,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.StoredForms;
@@ -91,7 +91,7 @@ final class VectorChain {
     }
 
     static Operation put(String key, String value) {
-        return new KvOperation.PutValue(key, Bytes.of(value.getBytes(UTF_8)), Optional.empty());
+        return KvCalls.put(key, Bytes.of(value.getBytes(UTF_8)));
     }
 
     BlockTime in(Duration later) {

@@ -16,8 +16,8 @@ import io.quorate.modules.approvals.Request;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.approvals.VoterKey;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.receipt.EntryNames.Reference;
@@ -61,10 +61,9 @@ public final class ReceiptsTarget implements FuzzTarget {
         chain.block(transaction(DevelopmentKeys.ALICE.operator().signer(), chain.registration(VOTER, SENDER)));
         executed = transaction(
                 SENDER,
-                new QuorumOperation.OpenDecision(
-                        TOPIC, policy.rules(Instant.EPOCH, Optional.empty()), Optional.of(vote.request())),
-                QuorumOperation.relay(vote, VoteSignature.sign(SENDER, vote)),
-                new KvOperation.PutValue("alice/k", Bytes.ofText("v"), Optional.empty()));
+                QuorumCalls.open(TOPIC, policy.rules(Instant.EPOCH, Optional.empty()), Optional.of(vote.request())),
+                QuorumCalls.relay(vote, VoteSignature.sign(SENDER, vote)),
+                KvCalls.put("alice/k", Bytes.ofText("v")));
         Transaction join = transaction(DevelopmentKeys.DAVE.operator().signer(), chain.join(DevelopmentKeys.DAVE));
         result = chain.block(executed, join).get(0);
         chain.endEpoch();

@@ -3,6 +3,7 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.module.Result;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Reading;
@@ -10,9 +11,8 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.modules.values.KvResult;
+import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
@@ -74,7 +74,7 @@ final class ClientHistory {
         String value = "v" + start;
         Transaction transaction = new TransactionBuilder(
                         chain, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(30)))
-                .add(new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty()))
+                .add(KvCalls.put(key, Bytes.ofText(value)))
                 .sign(sender);
         Optional<Submission.Final> answer = submit(client, transaction);
         writes.add(new Write(client, key, value, transaction, start, clock.incrementAndGet(), answer));
@@ -114,10 +114,11 @@ final class ClientHistory {
                     new KeyValueHistory.Request.Put(write.value(), new KeyValueHistory.Expected.Anything()),
                     write.start());
             write.answer()
-                    .map(done -> (KvResult.Put) BuiltInModules.result(
+                    .map(done -> Result.decode(
+                            KvProto.Result.getDefaultInstance(),
                             ((TransactionResult.Ok) done.result()).results().get(0)))
                     .ifPresent(put -> call.answer(
-                            put.created() ? KeyValueHistory.Response.CREATED : KeyValueHistory.Response.DONE,
+                            put.hasCreated() ? KeyValueHistory.Response.CREATED : KeyValueHistory.Response.DONE,
                             write.end()));
         }
         for (Read read : reads(level)) {

@@ -11,7 +11,7 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestMember;
 import io.quorate.protocol.types.BlockTime;
@@ -169,7 +169,7 @@ class DecisionLoadTest {
     private void vote(Cast vote, BlockTime expiry, List<QuorateClient> nodes, Random random)
             throws InterruptedException {
         Transaction transaction = new TransactionBuilder(cluster.genesis().chain(), expiry)
-                .add(new QuorumOperation.CastVote(vote.instance(), vote.decision(), vote.value(), Optional.of(TOTAL)))
+                .add(QuorumCalls.vote(vote.instance(), vote.decision(), vote.value(), Optional.of(TOTAL)))
                 .sign(key(vote.instance()));
         String id = transaction.id().toString();
         cast.put(id, vote);

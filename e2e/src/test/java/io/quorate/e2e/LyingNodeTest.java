@@ -23,7 +23,7 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.modules.approvals.VoterKey;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.StoredForms;
@@ -643,7 +643,7 @@ class LyingNodeTest {
         OfflineVerifier verifier = new OfflineVerifier(GENESIS);
         String topic = name("topic");
         Transaction transaction = new TransactionBuilder(GENESIS.chain(), client.expiry(Duration.ofMinutes(2)))
-                .add(new QuorumOperation.CastVote(INSTANCE, topic, "yes", Optional.of(1)))
+                .add(QuorumCalls.vote(INSTANCE, topic, "yes", Optional.of(1)))
                 .sign(Keystore.open(directory.resolve("keystore"))
                         .load("me", Optional.empty())
                         .orElseThrow()

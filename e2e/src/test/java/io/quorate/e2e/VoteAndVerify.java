@@ -11,7 +11,7 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -37,7 +37,7 @@ public final class VoteAndVerify {
         String instance = arguments[3] + "/program";
         String topic = arguments[3] + "/deploy";
         Transaction transaction = new TransactionBuilder(genesis.chain(), client.expiry(Duration.ofMinutes(2)))
-                .add(new QuorumOperation.CastVote(instance, topic, "yes", Optional.of(1)))
+                .add(QuorumCalls.vote(instance, topic, "yes", Optional.of(1)))
                 .sign(signer);
         Submission submission = client.submit(transaction, Duration.ofSeconds(30));
         System.out.println("the node says: " + submission);

@@ -6,12 +6,11 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -45,7 +44,7 @@ final class WriteLoad implements AutoCloseable {
     /** Writes one key, and fails unless the write has become final and succeeded. */
     static void put(QuorateClient client, Signer sender, String key) throws Exception {
         Transaction transaction = new TransactionBuilder(client.chain(), client.expiry(Duration.ofMinutes(5)))
-                .add(new KvOperation.PutValue(key, Bytes.ofText("x"), Optional.empty()))
+                .add(KvCalls.put(key, Bytes.ofText("x")))
                 .sign(sender);
         assertThat(client.submit(transaction, Duration.ofMinutes(1)))
                 .as("the write of %s", key)

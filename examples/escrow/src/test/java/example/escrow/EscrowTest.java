@@ -9,7 +9,7 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.testkit.ModuleCluster;
 import io.quorate.testkit.ModuleTester;
@@ -42,11 +42,11 @@ class EscrowTest {
     private static Operation open(String topic, List<String> electors, BallotRule ballot) {
         DecisionRules rules =
                 new DecisionRules(new Electorate.Listed(electors), QuorumKind.SUPERMAJORITY, Weighting.EQUAL, ballot);
-        return new QuorumOperation.OpenDecision(topic, rules);
+        return QuorumCalls.open(topic, rules);
     }
 
     private static Operation vote(String elector, String topic, String value) {
-        return new QuorumOperation.CastVote(elector, topic, value, Optional.empty());
+        return QuorumCalls.vote(elector, topic, value, Optional.empty());
     }
 
     /** Two of the three electors vote for a value. */
@@ -124,7 +124,7 @@ class EscrowTest {
                 QuorumKind.SUPERMAJORITY,
                 Weighting.EQUAL,
                 BallotRule.withoutDeadline());
-        escrow.send("alice", new QuorumOperation.OpenDecision(ORDER, rules, Optional.of(request)));
+        escrow.send("alice", QuorumCalls.open(ORDER, rules, Optional.of(request)));
 
         assertEquals("NOT_AGREED", escrow.fails("alice", hold(ORDER, 30)).code());
     }

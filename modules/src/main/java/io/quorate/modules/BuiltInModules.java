@@ -9,21 +9,16 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.ChainProto;
-import io.quorate.chain.slashing.Slashed;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.chain.staking.StakingResult;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumModule;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumResult;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.modules.values.KvResult;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
@@ -48,7 +43,7 @@ public final class BuiltInModules {
     }
 
     /**
-     * Decodes an operation of a built-in module or of the chain's own into its record, if it has one.
+     * Decodes an operation of a built-in module or of the chain's own, and checks the format of its call.
      *
      * @throws IllegalArgumentException if it is malformed, or of another module
      */
@@ -56,32 +51,22 @@ public final class BuiltInModules {
         ChainProto.Operation envelope = Operation.envelope(encoded);
         ByteString call = envelope.getCall();
         return switch (envelope.getModule()) {
-            case QuorumModule.NAME ->
-                QuorumOperation.of(Encoding.decodeStrictly(QuorumProto.Call.getDefaultInstance(), call));
-            case KvModule.NAME -> KvOperation.of(Encoding.decodeStrictly(KvProto.Call.getDefaultInstance(), call));
-            case StakingOperation.MODULE -> StakingOperation.decode(call);
+            case QuorumModule.NAME -> {
+                QuorumProto.Call decoded = Encoding.decodeStrictly(QuorumModule.SCHEMA.call(), call);
+                QuorumCalls.check(decoded);
+                yield Operation.of(QuorumModule.NAME, decoded);
+            }
+            case KvModule.NAME -> {
+                KvProto.Call decoded = Encoding.decodeStrictly(KvModule.SCHEMA.call(), call);
+                KvCalls.check(decoded);
+                yield Operation.of(KvModule.NAME, decoded);
+            }
+            case StakingCalls.MODULE -> Operation.of(StakingCalls.MODULE, StakingCalls.decode(call));
             case SubmitEvidence.MODULE -> SubmitEvidence.decode(call);
             case Members.MODULE -> Operation.of(Members.MODULE, Encoding.decodeStrictly(Members.SCHEMA.call(), call));
             case Governance.MODULE ->
                 Operation.of(Governance.MODULE, Encoding.decodeStrictly(Governance.SCHEMA.call(), call));
             default -> throw new IllegalArgumentException("the operation is not of a built-in module");
-        };
-    }
-
-    /**
-     * Decodes the result of such an operation into its record.
-     *
-     * @throws IllegalArgumentException if it is malformed, or of another module
-     */
-    public static Result result(byte[] encoded) {
-        return switch (Result.envelope(encoded).getModule()) {
-            case QuorumModule.NAME -> QuorumResult.decode(encoded);
-            case KvModule.NAME -> KvResult.decode(encoded);
-            case StakingOperation.MODULE -> StakingResult.decode(encoded);
-            case SubmitEvidence.MODULE -> Slashed.decode(encoded);
-            case Members.MODULE -> Result.of(Members.MODULE, Result.decode(Members.SCHEMA.result(), encoded));
-            case Governance.MODULE -> Result.of(Governance.MODULE, Result.decode(Governance.SCHEMA.result(), encoded));
-            default -> throw new IllegalArgumentException("the result is not of a built-in module");
         };
     }
 }

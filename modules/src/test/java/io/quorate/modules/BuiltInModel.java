@@ -2,6 +2,7 @@ package io.quorate.modules;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.TopicModel.Act;
 import io.quorate.modules.ballots.BallotRule;
@@ -10,14 +11,8 @@ import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
-import io.quorate.modules.values.KvOperation.DeleteValue;
-import io.quorate.modules.values.KvOperation.Expected;
-import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import java.math.BigInteger;
@@ -92,20 +87,19 @@ final class BuiltInModel {
      */
     Optional<FailureCode> apply(String sender, Operation operation) {
         EnumSet<FailureCode> codes = EnumSet.noneOf(FailureCode.class);
-        if (operation instanceof CastVote vote) {
-            vote(sender, vote, codes);
-        } else if (operation instanceof OpenDecision open) {
-            open(sender, open, codes);
-        } else if (operation instanceof CommitBallot commit) {
-            commit(sender, commit, codes);
-        } else if (operation instanceof RevealBallot reveal) {
-            reveal(sender, reveal, codes);
-        } else if (operation instanceof PruneDecision prune) {
-            prune(sender, prune, codes);
-        } else if (operation instanceof PutValue put) {
-            put(sender, put, codes);
+        if (operation.call() instanceof QuorumProto.Call call) {
+            switch (call.getKindCase()) {
+                case VOTE -> vote(sender, call.getVote(), codes);
+                case OPEN -> open(sender, call.getOpen(), codes);
+                case COMMIT -> commit(sender, call.getCommit(), codes);
+                case REVEAL -> reveal(sender, call.getReveal(), codes);
+                case PRUNE -> prune(sender, call.getPrune(), codes);
+                default -> throw new AssertionError(call);
+            }
+        } else if (operation.call() instanceof KvProto.Call call && call.hasPut()) {
+            put(sender, call.getPut(), codes);
         } else {
-            delete(sender, (DeleteValue) operation, codes);
+            delete(sender, ((KvProto.Call) operation.call()).getDelete(), codes);
         }
         if (codes.isEmpty()) {
             overLimit(member(sender), codes);
@@ -134,30 +128,30 @@ final class BuiltInModel {
         }
     }
 
-    private void vote(String sender, CastVote vote, EnumSet<FailureCode> codes) {
-        owner(sender, vote.instanceId(), codes);
-        int total = vote.totalInstances().orElse(3);
+    private void vote(String sender, QuorumProto.Vote vote, EnumSet<FailureCode> codes) {
+        owner(sender, vote.getInstanceId(), codes);
+        int total = vote.hasTotalInstances() ? vote.getTotalInstances() : 3;
         if (total < 1 || total > 1000) {
             codes.add(FailureCode.INVALID_TOTAL);
         }
-        Optional<TopicModel> known = Optional.ofNullable(topics.get(vote.decision()));
-        if (known.isEmpty() && !mayOpen(sender, vote.decision())) {
+        Optional<TopicModel> known = Optional.ofNullable(topics.get(vote.getDecision()));
+        if (known.isEmpty() && !mayOpen(sender, vote.getDecision())) {
             codes.add(FailureCode.NO_SUCH_DECISION);
         }
         known.ifPresent(topic -> {
-            boolean otherTotal = vote.totalInstances().isPresent()
+            boolean otherTotal = vote.hasTotalInstances()
                     && total != topic.rules().electorate().size();
             if (otherTotal || topic.secret()) {
                 codes.add(FailureCode.RULES_MISMATCH);
             }
-            mayAct(vote.decision(), vote.instanceId(), codes);
+            mayAct(vote.getDecision(), vote.getInstanceId(), codes);
         });
         if (codes.isEmpty()) {
             TopicModel topic = known.orElseGet(() -> TopicModel.opened(sender, DecisionRules.ofFirst(total), Map.of()));
             topics.put(
-                    vote.decision(),
-                    topic.with(new Act(sender, vote.instanceId(), Optional.empty(), Optional.of(vote.value()))));
-            close(vote.decision());
+                    vote.getDecision(),
+                    topic.with(new Act(sender, vote.getInstanceId(), Optional.empty(), Optional.of(vote.getValue()))));
+            close(vote.getDecision());
         }
     }
 
@@ -174,9 +168,9 @@ final class BuiltInModel {
         }
     }
 
-    private void open(String sender, OpenDecision open, EnumSet<FailureCode> codes) {
-        DecisionRules rules = open.rules();
-        if (!mayOpen(sender, open.decision())) {
+    private void open(String sender, QuorumProto.Open open, EnumSet<FailureCode> codes) {
+        DecisionRules rules = DecisionRules.of(open);
+        if (!mayOpen(sender, open.getDecision())) {
             codes.add(FailureCode.NOT_OWNER);
         }
         Map<String, BigInteger> weights = new TreeMap<>();
@@ -203,7 +197,7 @@ final class BuiltInModel {
                 codes.add(FailureCode.SHARED_WEIGHT);
             }
         }
-        Optional.ofNullable(topics.get(open.decision())).ifPresent(topic -> {
+        Optional.ofNullable(topics.get(open.getDecision())).ifPresent(topic -> {
             codes.add(FailureCode.ALREADY_OPENED);
             if (!topic.rules().equals(rules)) {
                 codes.add(FailureCode.RULES_MISMATCH);
@@ -219,7 +213,7 @@ final class BuiltInModel {
             codes.add(FailureCode.DEADLINE_PASSED);
         }
         if (codes.isEmpty()) {
-            topics.put(open.decision(), TopicModel.opened(sender, rules, weights));
+            topics.put(open.getDecision(), TopicModel.opened(sender, rules, weights));
         }
     }
 
@@ -234,11 +228,11 @@ final class BuiltInModel {
                 });
     }
 
-    private void commit(String sender, CommitBallot commit, EnumSet<FailureCode> codes) {
-        owner(sender, commit.instanceId(), codes);
-        Optional<TopicModel> known = secretTopic(commit.decision(), codes);
+    private void commit(String sender, QuorumProto.Commit commit, EnumSet<FailureCode> codes) {
+        owner(sender, commit.getInstanceId(), codes);
+        Optional<TopicModel> known = secretTopic(commit.getDecision(), codes);
         known.ifPresent(topic -> {
-            mayAct(commit.decision(), commit.instanceId(), codes);
+            mayAct(commit.getDecision(), commit.getInstanceId(), codes);
             if (topic.status(now) != Status.COMMITTING) {
                 codes.add(FailureCode.TOO_LATE);
             }
@@ -248,16 +242,19 @@ final class BuiltInModel {
         });
         if (codes.isEmpty()) {
             topics.put(
-                    commit.decision(),
+                    commit.getDecision(),
                     known.orElseThrow()
                             .with(new Act(
-                                    sender, commit.instanceId(), Optional.of(commit.commitment()), Optional.empty())));
+                                    sender,
+                                    commit.getInstanceId(),
+                                    Optional.of(Hash.of(commit.getCommitment().toByteArray())),
+                                    Optional.empty())));
         }
     }
 
-    private void reveal(String sender, RevealBallot reveal, EnumSet<FailureCode> codes) {
-        owner(sender, reveal.instanceId(), codes);
-        Optional<TopicModel> known = secretTopic(reveal.decision(), codes);
+    private void reveal(String sender, QuorumProto.Reveal reveal, EnumSet<FailureCode> codes) {
+        owner(sender, reveal.getInstanceId(), codes);
+        Optional<TopicModel> known = secretTopic(reveal.getDecision(), codes);
         known.ifPresent(topic -> {
             if (topic.status(now).isClosed()) {
                 codes.add(FailureCode.DECISION_CLOSED);
@@ -265,7 +262,7 @@ final class BuiltInModel {
             if (topic.status(now) == Status.COMMITTING) {
                 codes.add(FailureCode.TOO_EARLY);
             }
-            Optional<Act> act = topic.actOf(reveal.instanceId());
+            Optional<Act> act = topic.actOf(reveal.getInstanceId());
             if (act.isEmpty()) {
                 codes.add(FailureCode.NO_COMMITMENT);
             } else {
@@ -276,19 +273,19 @@ final class BuiltInModel {
                         .commitment()
                         .equals(Optional.of(Commitment.of(
                                 BuiltInTestChain.ID,
-                                reveal.decision(),
-                                reveal.instanceId(),
-                                reveal.value(),
-                                reveal.nonce())))) {
+                                reveal.getDecision(),
+                                reveal.getInstanceId(),
+                                reveal.getValue(),
+                                Bytes.of(reveal.getNonce().toByteArray()))))) {
                     codes.add(FailureCode.INVALID_REVEAL);
                 }
             }
         });
         if (codes.isEmpty()) {
             TopicModel topic = known.orElseThrow();
-            int index = topic.acts().indexOf(topic.actOf(reveal.instanceId()).orElseThrow());
-            topics.put(reveal.decision(), topic.revealing(index, reveal.value()));
-            close(reveal.decision());
+            int index = topic.acts().indexOf(topic.actOf(reveal.getInstanceId()).orElseThrow());
+            topics.put(reveal.getDecision(), topic.revealing(index, reveal.getValue()));
+            close(reveal.getDecision());
         }
     }
 
@@ -303,16 +300,16 @@ final class BuiltInModel {
         return known;
     }
 
-    private void prune(String sender, PruneDecision prune, EnumSet<FailureCode> codes) {
-        Optional<TopicModel> known = Optional.ofNullable(topics.get(prune.decision()));
+    private void prune(String sender, QuorumProto.Prune prune, EnumSet<FailureCode> codes) {
+        Optional<TopicModel> known = Optional.ofNullable(topics.get(prune.getDecision()));
         if (known.isEmpty()) {
             codes.add(FailureCode.NO_SUCH_DECISION);
             return;
         }
         TopicModel topic = known.get();
-        boolean mayPrune = isShared(prune.decision())
+        boolean mayPrune = isShared(prune.getDecision())
                 ? sender.equals(topic.opener()) || sender.equals(member(topic.opener()))
-                : mayOpen(sender, prune.decision());
+                : mayOpen(sender, prune.getDecision());
         if (!mayPrune) {
             codes.add(FailureCode.NOT_OWNER);
         }
@@ -327,34 +324,37 @@ final class BuiltInModel {
         if (!topic.status(now).isClosed() || kept) {
             codes.add(FailureCode.TOO_EARLY);
         }
-        close(prune.decision());
-        topics.put(prune.decision(), topic(prune.decision()).withoutVotes().forgotten());
+        close(prune.getDecision());
+        topics.put(
+                prune.getDecision(), topic(prune.getDecision()).withoutVotes().forgotten());
     }
 
-    private void put(String sender, PutValue put, EnumSet<FailureCode> codes) {
-        Optional<Entry> before = Optional.ofNullable(values.get(put.key()));
-        if (!member(put.key()).equals(member(sender))) {
+    private void put(String sender, KvProto.Put put, EnumSet<FailureCode> codes) {
+        Optional<Entry> before = Optional.ofNullable(values.get(put.getKey()));
+        if (!member(put.getKey()).equals(member(sender))) {
             codes.add(FailureCode.NOT_OWNER);
         }
-        Optional<Expected> found = Optional.of(before.<Expected>map(entry -> new Expected.Present(entry.value()))
-                .orElseGet(Expected.Absent::new));
-        if (put.expected().isPresent() && !put.expected().equals(found)) {
+        Optional<Bytes> expected =
+                put.hasIfValue() ? Optional.of(Bytes.of(put.getIfValue().toByteArray())) : Optional.empty();
+        if ((put.hasIfAbsent() || put.hasIfValue()) && !expected.equals(before.map(Entry::value))) {
             codes.add(FailureCode.VALUE_MISMATCH);
         }
-        values.put(put.key(), new Entry(member(sender), put.value()));
+        values.put(
+                put.getKey(), new Entry(member(sender), Bytes.of(put.getValue().toByteArray())));
     }
 
-    private void delete(String sender, DeleteValue delete, EnumSet<FailureCode> codes) {
-        Optional<Entry> before = Optional.ofNullable(values.remove(delete.key()));
-        if (!member(delete.key()).equals(member(sender))) {
+    private void delete(String sender, KvProto.Delete delete, EnumSet<FailureCode> codes) {
+        Optional<Entry> before = Optional.ofNullable(values.remove(delete.getKey()));
+        if (!member(delete.getKey()).equals(member(sender))) {
             codes.add(FailureCode.NOT_OWNER);
         }
         if (before.isEmpty()) {
             codes.add(FailureCode.NO_SUCH_KEY);
             return;
         }
-        if (delete.expected().isPresent()
-                && !delete.expected().get().equals(before.get().value())) {
+        if (delete.hasIfValue()
+                && !Bytes.of(delete.getIfValue().toByteArray())
+                        .equals(before.get().value())) {
             codes.add(FailureCode.VALUE_MISMATCH);
         }
     }

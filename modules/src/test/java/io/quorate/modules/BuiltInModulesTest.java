@@ -16,13 +16,8 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
-import io.quorate.modules.values.KvOperation.DeleteValue;
-import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.MerkleState;
@@ -55,7 +50,7 @@ class BuiltInModulesTest {
                 chain.ofVoter(vote("a", "lunch", "soup"), vote("a", "dinner", "stew")),
                 chain.ofVoter(vote("b", "lunch", "stew"), vote("b", "lunch", "stew")),
                 chain.ofVoter(vote("b", "lunch", "stew")),
-                chain.transaction(ANNA, new DeleteValue("anna/gone", Optional.empty()))));
+                chain.transaction(ANNA, KvCalls.delete("anna/gone"))));
 
         roots.add(
                 MerkleTree.root(results.stream().map(TransactionResult::toBytes).toList())
@@ -79,7 +74,7 @@ class BuiltInModulesTest {
         chain.register("anna/a", "anna/b", "ben/c");
         chain.succeed(
                 ANNA,
-                new OpenDecision(
+                QuorumCalls.open(
                         "anna/weighted",
                         new DecisionRules(
                                 Poll.listed("a", "ben/c"),
@@ -91,24 +86,24 @@ class BuiltInModulesTest {
         List<TransactionResult> results = new ArrayList<>(chain.block(
                 chain.transaction(
                         BuiltInTestChain.keyOf("anna/a"),
-                        new OpenDecision(
+                        QuorumCalls.open(
                                 "anna/secret",
                                 new DecisionRules(
                                         both,
                                         QuorumKind.SUPERMAJORITY,
                                         Weighting.EQUAL,
                                         new BallotRule.Secret(commits, commits.plus(BuiltInTestChain.MINUTE)))),
-                        new CommitBallot(
+                        QuorumCalls.commit(
                                 "anna/a",
                                 "anna/secret",
                                 Commitment.of(BuiltInTestChain.ID, "anna/secret", "anna/a", "x", NONCE))),
-                chain.ofVoter(new CommitBallot(
+                chain.ofVoter(QuorumCalls.commit(
                         "anna/b",
                         "anna/secret",
                         Commitment.of(BuiltInTestChain.ID, "anna/secret", "anna/b", "x", NONCE))),
                 chain.transaction(
                         BuiltInTestChain.keyOf("anna/a"),
-                        new OpenDecision(
+                        QuorumCalls.open(
                                 "anna/short",
                                 new DecisionRules(
                                         both,
@@ -118,7 +113,7 @@ class BuiltInModulesTest {
                         vote("a", "short", "x"))));
         chain.nextAt(commits);
         results.addAll(chain.block(
-                chain.ofVoter(new RevealBallot("anna/a", "anna/secret", "x", NONCE), new PruneDecision("anna/short")),
+                chain.ofVoter(QuorumCalls.reveal("anna/a", "anna/secret", "x", NONCE), QuorumCalls.prune("anna/short")),
                 chain.ofVoter(vote("b", "short", "x"))));
 
         roots.add(
@@ -153,7 +148,7 @@ class BuiltInModulesTest {
         for (int block = 1; block <= 20; block++) {
             List<Transaction> transactions = List.of(
                     stored.transaction(ANNA, put("k" + block, "v"), registration("anna/i" + block)),
-                    stored.transaction(ANNA, new DeleteValue("anna/k" + (block - 3), Optional.empty())),
+                    stored.transaction(ANNA, KvCalls.delete("anna/k" + (block - 3))),
                     stored.transaction(
                             block == 1 ? ANNA : BuiltInTestChain.keyOf("anna/i" + (block - 1)),
                             vote("i" + (block - 1), "t" + block / 3, "v")));
@@ -167,12 +162,12 @@ class BuiltInModulesTest {
         }
     }
 
-    private static PutValue put(String key, String value) {
-        return new PutValue("anna/" + key, Bytes.ofText(value), Optional.empty());
+    private static Operation put(String key, String value) {
+        return KvCalls.put("anna/" + key, Bytes.ofText(value));
     }
 
-    private static CastVote vote(String instance, String topic, String value) {
-        return new CastVote("anna/" + instance, "anna/" + topic, value, Optional.empty());
+    private static Operation vote(String instance, String topic, String value) {
+        return QuorumCalls.vote("anna/" + instance, "anna/" + topic, value, Optional.empty());
     }
 
     private static Operation registration(String instance) {

@@ -9,8 +9,8 @@ import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.modules.BuiltInQueries.DecisionSummary;
 import io.quorate.modules.decisions.Decision;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.VotingPower;
 import java.util.Optional;
@@ -40,7 +40,7 @@ class BuiltInQueriesTest {
     void decisionsAreListedInPagesFromTheLatest() {
         chain.register("anna/i");
         for (int i = 0; i < 150; i++) {
-            chain.cast(new CastVote("anna/i", "anna/t" + i, "yes", Optional.of(i % 2 + 1)));
+            chain.cast(QuorumCalls.vote("anna/i", "anna/t" + i, "yes", Optional.of(i % 2 + 1)));
         }
 
         assertThat(chain.queries().latestDecisions(chain.time(), 0, 3))
@@ -70,8 +70,8 @@ class BuiltInQueriesTest {
         chain.register("anna/i")
                 .succeed(
                         BuiltInTestChain.keyOf("anna/i"),
-                        new CastVote("anna/i", "anna/lunch", "soup", Optional.of(1)),
-                        new PutValue("anna/k", Bytes.ofText("v"), Optional.empty()));
+                        QuorumCalls.vote("anna/i", "anna/lunch", "soup", Optional.of(1)),
+                        KvCalls.put("anna/k", Bytes.ofText("v")));
 
         byte[] decision = chain.entries().get(BuiltInQueries.decisionKey("anna/lunch"));
         assertThat(Decision.fromBytes(decision).result(chain.time())).contains("soup");

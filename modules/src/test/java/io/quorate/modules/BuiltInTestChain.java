@@ -2,6 +2,7 @@ package io.quorate.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Message;
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.MemberChain;
 import io.quorate.chain.members.MemberRegistry;
@@ -9,7 +10,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.BuiltInQueries.DecisionView;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
@@ -68,8 +69,14 @@ final class BuiltInTestChain extends MemberChain {
     }
 
     /** Executes a transaction that must succeed, and returns the result of its last operation. */
-    Result succeed(PublicKey sender, Operation... operations) {
-        return BuiltInModules.result(lastResult(apply(sender, operations)));
+    Message succeed(PublicKey sender, Operation... operations) {
+        byte[] result = lastResult(apply(sender, operations));
+        return Result.decode(
+                BuiltInModules.SCHEMAS
+                        .find(Result.envelope(result).getModule())
+                        .orElseThrow()
+                        .result(),
+                result);
     }
 
     /** Executes a transaction that must fail, and returns the failure code. */
@@ -85,11 +92,11 @@ final class BuiltInTestChain extends MemberChain {
     }
 
     /** Executes a block in which each vote, commitment or reveal is sent by its instance, and returns the last result. */
-    Result cast(Operation... ballots) {
+    QuorumProto.Result cast(Operation... ballots) {
         List<TransactionResult> results =
                 block(Stream.of(ballots).map(this::ofVoter).toArray(Transaction[]::new));
         assertThat(results).hasOnlyElementsOfType(TransactionResult.Ok.class);
-        return BuiltInModules.result(lastResult(results.get(results.size() - 1)));
+        return Result.decode(QuorumProto.Result.getDefaultInstance(), lastResult(results.get(results.size() - 1)));
     }
 
     /** Executes {@link #ofVoter}, which must fail, and returns the failure code. */
@@ -98,13 +105,14 @@ final class BuiltInTestChain extends MemberChain {
     }
 
     private static PublicKey voter(Operation ballot) {
-        if (ballot instanceof QuorumOperation.CastVote vote) {
-            return keyOf(vote.instanceId());
+        QuorumProto.Call call = (QuorumProto.Call) ballot.call();
+        if (call.hasVote()) {
+            return keyOf(call.getVote().getInstanceId());
         }
         return keyOf(
-                ballot instanceof QuorumOperation.CommitBallot commit
-                        ? commit.instanceId()
-                        : ((QuorumOperation.RevealBallot) ballot).instanceId());
+                call.hasCommit()
+                        ? call.getCommit().getInstanceId()
+                        : call.getReveal().getInstanceId());
     }
 
     BuiltInQueries queries() {

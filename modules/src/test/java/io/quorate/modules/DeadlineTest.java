@@ -13,10 +13,9 @@ import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumEvents;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
@@ -127,7 +126,7 @@ class DeadlineTest {
         openUntil(chain, "anna/t", decisions, 1_000);
 
         chain.nextAt(chain.time().plus(Duration.ofSeconds(2_000)));
-        Operation touch = new QuorumOperation.CastVote("anna/late", "anna/t" + (decisions - 1), "v", Optional.empty());
+        Operation touch = QuorumCalls.vote("anna/late", "anna/t" + (decisions - 1), "v", Optional.empty());
         assertThat(chain.refused(touch)).as("the last of them").isEqualTo(FailureCode.DECISION_CLOSED);
         assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS);
         assertThat(chain.queries().usage("anna").openDecisions()).isEqualTo(decisions - CLOSINGS);
@@ -155,10 +154,13 @@ class DeadlineTest {
         BlockTime start = chain.time();
         int decisions = CLOSINGS + 2;
         openUntil(chain, "anna/t", decisions, 1_000);
-        Operation last = new QuorumOperation.PruneDecision("anna/t" + (decisions - 1));
+        Operation last = QuorumCalls.prune("anna/t" + (decisions - 1));
 
         chain.nextAt(start.plus(Duration.ofSeconds(1_000 + 1_000)));
-        assertThat(chain.succeed(ANNA, last)).isEqualTo(new QuorumResult.Pruned("anna/t" + (decisions - 1)));
+        assertThat(chain.succeed(ANNA, last))
+                .isEqualTo(QuorumProto.Result.newBuilder()
+                        .setPruned("anna/t" + (decisions - 1))
+                        .build());
         assertThat(chain.decision("anna/t" + (decisions - 1)).orElseThrow().closing())
                 .contains(new Closing(Status.EXPIRED, chain.height(), chain.time()));
         assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS + 1);
@@ -179,8 +181,8 @@ class DeadlineTest {
                 new BuiltInTestChain(new BuiltInSettings(10_000, 10, 1 << 20, Duration.ofSeconds(50), List.of()));
         BlockTime start = chain.time();
         openUntil(chain, "anna/t", CLOSINGS + 1, 100);
-        Operation first = new QuorumOperation.PruneDecision("anna/t0");
-        Operation last = new QuorumOperation.PruneDecision("anna/t" + CLOSINGS);
+        Operation first = QuorumCalls.prune("anna/t0");
+        Operation last = QuorumCalls.prune("anna/t" + CLOSINGS);
 
         chain.nextAt(start.plus(Duration.ofSeconds(149)));
         assertThat(chain.fail(ANNA, first)).isEqualTo(FailureCode.TOO_EARLY);
@@ -195,7 +197,7 @@ class DeadlineTest {
                 new BuiltInTestChain(new BuiltInSettings(10_000, 10, 1 << 20, Duration.ZERO, List.of()));
         int decisions = CLOSINGS + 1;
         openUntil(chain, "anna/t", decisions, 100);
-        Operation prune = new QuorumOperation.PruneDecision("anna/t" + (decisions - 1));
+        Operation prune = QuorumCalls.prune("anna/t" + (decisions - 1));
 
         chain.nextAt(chain.time().plus(Duration.ofSeconds(200)));
         assertThat(chain.fail(ANNA, prune, prune)).isEqualTo(FailureCode.ALREADY_PRUNED);
@@ -214,7 +216,7 @@ class DeadlineTest {
         for (int from = 0; from < 1_500; from += 250) {
             List<Operation> votes = new ArrayList<>();
             for (String topic : names("anna/decided", 1_500).subList(from, from + 250)) {
-                votes.add(new QuorumOperation.CastVote("anna/a", topic, "v", Optional.empty()));
+                votes.add(QuorumCalls.vote("anna/a", topic, "v", Optional.empty()));
             }
             chain.cast(votes.toArray(Operation[]::new));
         }
@@ -227,7 +229,7 @@ class DeadlineTest {
     @Test
     void aTransactionThatFailsLeavesNoDeadline() {
         Poll poll = Poll.of("a", "b");
-        OpenDecision open = new OpenDecision(Poll.TOPIC, rules(listed("a"), QuorumKind.PLURALITY, poll.until(100)));
+        Operation open = QuorumCalls.open(Poll.TOPIC, rules(listed("a"), QuorumKind.PLURALITY, poll.until(100)));
 
         assertThat(poll.chain.fail(BuiltInTestChain.keyOf("anna/a"), open, Poll.cast("a", "x"), Poll.cast("a", "x")))
                 .isEqualTo(FailureCode.DECISION_CLOSED);
@@ -243,7 +245,7 @@ class DeadlineTest {
         BallotRule rule = new BallotRule.Open(Optional.of(chain.time().plus(Duration.ofSeconds(seconds))));
         for (String topic : names(prefix, count)) {
             DecisionRules rules = rules(new Electorate.Open(1), QuorumKind.PLURALITY, rule);
-            operations.add(new OpenDecision(topic, rules));
+            operations.add(QuorumCalls.open(topic, rules));
         }
         List<Transaction> transactions = new ArrayList<>();
         for (int from = 0; from < count; from += 256) {

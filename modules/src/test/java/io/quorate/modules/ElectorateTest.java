@@ -12,9 +12,8 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumEvents;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
 import io.quorate.protocol.port.Application.Event;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +39,8 @@ class ElectorateTest {
     @Test
     void openDecisionAndAFirstVoteCreateTheSameRules() {
         BuiltInTestChain chain = BuiltInTestChain.fresh();
-        chain.succeed(ANNA, new OpenDecision("anna/one", DecisionRules.ofFirst(5)));
-        chain.register("anna/b").cast(new CastVote("anna/b", "anna/two", "v", Optional.of(5)));
+        chain.succeed(ANNA, QuorumCalls.open("anna/one", DecisionRules.ofFirst(5)));
+        chain.register("anna/b").cast(QuorumCalls.vote("anna/b", "anna/two", "v", Optional.of(5)));
 
         assertThat(chain.decision("anna/one").orElseThrow().rules())
                 .isEqualTo(chain.decision("anna/two").orElseThrow().rules());
@@ -93,10 +92,10 @@ class ElectorateTest {
             ids.add("anna/voter-" + i);
         }
         chain.register(ids);
-        chain.succeed(ANNA, new OpenDecision("anna/t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
+        chain.succeed(ANNA, QuorumCalls.open("anna/t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
         for (int from = 0; from < 501; from += 167) {
             chain.cast(ids.subList(from, from + 167).stream()
-                    .map(id -> new CastVote(id, "anna/t", "v", Optional.of(1000)))
+                    .map(id -> QuorumCalls.vote(id, "anna/t", "v", Optional.of(1000)))
                     .toArray(Operation[]::new));
         }
         assertThat(chain.decision("anna/t").orElseThrow().result()).contains("v");
@@ -127,9 +126,9 @@ class ElectorateTest {
     void aVoteWithATotalOtherThanTheLengthOfTheListIsAMismatch() {
         Poll poll = Poll.of("a", "b", "c").open(OF_THREE);
 
-        assertThat(poll.chain.refused(new CastVote("anna/a", Poll.TOPIC, "soup", Optional.of(4))))
+        assertThat(poll.chain.refused(QuorumCalls.vote("anna/a", Poll.TOPIC, "soup", Optional.of(4))))
                 .isEqualTo(FailureCode.RULES_MISMATCH);
-        poll.chain.cast(new CastVote("anna/a", Poll.TOPIC, "soup", Optional.of(3)));
+        poll.chain.cast(QuorumCalls.vote("anna/a", Poll.TOPIC, "soup", Optional.of(3)));
         poll.vote("b=soup");
     }
 
@@ -145,12 +144,12 @@ class ElectorateTest {
 
         assertThat(poll.chain.queries().usage("anna").openDecisions()).isEqualTo(1);
         assertThat(poll.chain.queries().usage("anna").bytes()).isEqualTo(128 + Poll.TOPIC.length() + listed);
-        assertThat(poll.chain.fail(ANNA, new OpenDecision("anna/dinner", OF_THREE)))
+        assertThat(poll.chain.fail(ANNA, QuorumCalls.open("anna/dinner", OF_THREE)))
                 .isEqualTo(FailureCode.TOO_MANY_OPEN_DECISIONS);
         poll.vote("a=x b=x");
         assertThat(poll.chain.queries().usage("anna").openDecisions()).isZero();
-        poll.chain.succeed(ANNA, new OpenDecision("anna/dinner", DecisionRules.ofFirst(1)));
-        poll.chain.cast(new CastVote("anna/c", "anna/dinner", "x", Optional.empty()));
+        poll.chain.succeed(ANNA, QuorumCalls.open("anna/dinner", DecisionRules.ofFirst(1)));
+        poll.chain.cast(QuorumCalls.vote("anna/c", "anna/dinner", "x", Optional.empty()));
         assertThat(poll.chain.queries().usage("anna").openDecisions())
                 .as("a decision of one instance counted as open until the vote closed it")
                 .isZero();

@@ -11,8 +11,8 @@ import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +87,7 @@ class GroupsTest {
 
         poll.chain.nextAt(
                 poll.chain.time().plus(BuiltInSettings.DEFAULT.retention().plus(Duration.ofSeconds(1))));
-        poll.chain.succeed(BuiltInTestChain.ANNA, new PruneDecision(Poll.TOPIC));
+        poll.chain.succeed(BuiltInTestChain.ANNA, QuorumCalls.prune(Poll.TOPIC));
         poll.chain.block();
         assertThat(poll.view().electors()).isEmpty();
         assertThat(poll.view().result()).contains("x");
@@ -124,14 +124,16 @@ class GroupsTest {
 
     @Test
     void theOrderOfGroupsDoesNotMatter() {
-        byte[] sorted = new OpenDecision("t", rules(1, 1, "a", "b")).encode();
-        assertThat(new OpenDecision("t", rules(1, 1, "b", "a")).encode()).isEqualTo(sorted);
+        byte[] sorted = QuorumCalls.open("t", rules(1, 1, "a", "b")).encode();
+        assertThat(QuorumCalls.open("t", rules(1, 1, "b", "a")).encode()).isEqualTo(sorted);
         byte[] swapped = sorted.clone();
         int first = new String(sorted, StandardCharsets.ISO_8859_1).indexOf("/a") + 1;
         int second = new String(sorted, StandardCharsets.ISO_8859_1).indexOf("/b") + 1;
         swapped[first] = 'b';
         swapped[second] = 'a';
 
-        assertThat(BuiltInModules.operation(swapped).encode()).isEqualTo(sorted);
+        QuorumProto.Call call =
+                (QuorumProto.Call) BuiltInModules.operation(swapped).call();
+        assertThat(DecisionRules.of(call.getOpen())).isEqualTo(rules(1, 1, "a", "b"));
     }
 }

@@ -10,10 +10,8 @@ import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -72,8 +70,9 @@ class HistoryIndependenceTest {
             BlockTime time = chain.time().plus(Duration.ofMinutes(block % 5 == 4 ? 75 : 5));
             List<Transaction> pending = new ArrayList<>();
             for (Operation operation : operations(random, block, time)) {
-                PublicKey sender =
-                        operation instanceof CastVote vote ? BuiltInTestChain.keyOf(vote.instanceId()) : ANNA;
+                PublicKey sender = operation.call() instanceof QuorumProto.Call call && call.hasVote()
+                        ? BuiltInTestChain.keyOf(call.getVote().getInstanceId())
+                        : ANNA;
                 pending.add(chain.transaction(sender, time.plus(Duration.ofMinutes(random.nextInt(20))), operation));
             }
             BlockContext context = chain.context(time);
@@ -96,15 +95,15 @@ class HistoryIndependenceTest {
         for (int number = 0; number < TOPICS; number++) {
             String topic = "anna/" + block / 5 + "." + number;
             switch (block % 5) {
-                case 0 -> operations.add(new OpenDecision(topic, rules(random, time)));
-                case 4 -> operations.add(new PruneDecision(topic));
+                case 0 -> operations.add(QuorumCalls.open(topic, rules(random, time)));
+                case 4 -> operations.add(QuorumCalls.prune(topic));
                 default ->
                     VOTERS.stream()
                             .filter(id -> random.nextInt(4) > 0)
-                            .forEach(id -> operations.add(new CastVote(
+                            .forEach(id -> operations.add(QuorumCalls.vote(
                                     id,
                                     topic,
-                                    String.valueOf(random.nextInt(3)).repeat(QuorumOperation.MAX_VOTE_BYTES),
+                                    String.valueOf(random.nextInt(3)).repeat(QuorumCalls.MAX_VOTE_BYTES),
                                     Optional.empty())));
             }
         }

@@ -25,8 +25,8 @@ import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.TransactionResult;
@@ -79,7 +79,7 @@ class NamesTest {
     private static Operation open(String topic, BallotRule ballot, String... electors) {
         Electorate electorate =
                 electors.length == 0 ? new Electorate.Open(3) : new Electorate.Listed(List.of(electors));
-        return new QuorumOperation.OpenDecision(
+        return QuorumCalls.open(
                 topic, new DecisionRules(electorate, QuorumKind.SUPERMAJORITY, Weighting.EQUAL, ballot));
     }
 
@@ -88,19 +88,19 @@ class NamesTest {
     }
 
     private static Operation vote(String instance, String topic) {
-        return new QuorumOperation.CastVote(instance, topic, "approve", Optional.empty());
+        return QuorumCalls.vote(instance, topic, "approve", Optional.empty());
     }
 
     private static Operation voteAlone(String instance, String topic) {
-        return new QuorumOperation.CastVote(instance, topic, "approve", Optional.of(1));
+        return QuorumCalls.vote(instance, topic, "approve", Optional.of(1));
     }
 
     private static Operation put(String key, String value) {
-        return new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty());
+        return KvCalls.put(key, Bytes.ofText(value));
     }
 
     private static Operation delete(String key) {
-        return new KvOperation.DeleteValue(key, Optional.empty());
+        return KvCalls.delete(key);
     }
 
     private Optional<String> result(String topic) {
@@ -178,7 +178,7 @@ class NamesTest {
     }
 
     private static Operation weighted(Weighting weighting, String... electors) {
-        return new QuorumOperation.OpenDecision(
+        return QuorumCalls.open(
                 RELEASE,
                 new DecisionRules(
                         new Electorate.Listed(List.of(electors)),
@@ -211,11 +211,11 @@ class NamesTest {
         succeed(ann, vote("alice/ann", "tea"));
         assertThat(result("lunch")).contains("approve");
 
-        Operation prune = new QuorumOperation.PruneDecision("lunch");
+        Operation prune = QuorumCalls.prune("lunch");
         assertThat(chain.fail(BOB, prune)).isEqualTo(NOT_OWNER);
         assertThat(chain.fail(register("alice/abe", ""), prune)).isEqualTo(NOT_OWNER);
         succeed(ALICE, prune);
-        succeed(ben, new QuorumOperation.PruneDecision("tea"));
+        succeed(ben, QuorumCalls.prune("tea"));
     }
 
     @Test
@@ -238,7 +238,7 @@ class NamesTest {
         PublicKey old = register("bob/ann");
         BallotRule.Secret secret = new BallotRule.Secret(
                 chain.time().plus(Duration.ofSeconds(20)), chain.time().plus(Duration.ofSeconds(50)));
-        Operation commit = new QuorumOperation.CommitBallot(
+        Operation commit = QuorumCalls.commit(
                 "bob/ann", RELEASE, Commitment.of(BuiltInTestChain.ID, RELEASE, "bob/ann", "approve", NONCE));
         succeed(ALICE, open(RELEASE, secret, "bob/ann"));
         succeed(old, commit);
@@ -246,7 +246,7 @@ class NamesTest {
         PublicKey fresh = register("bob/ann");
         assertThat(chain.fail(fresh, commit)).isEqualTo(ALREADY_VOTED);
         chain.nextAt(secret.commits());
-        succeed(fresh, new QuorumOperation.RevealBallot("bob/ann", RELEASE, "approve", NONCE));
+        succeed(fresh, QuorumCalls.reveal("bob/ann", RELEASE, "approve", NONCE));
         assertThat(result(RELEASE)).contains("approve");
     }
 
@@ -310,7 +310,7 @@ class NamesTest {
         assertThat(chain.queries().usage("bob").bytes()).isEqualTo(64 + "bob/ann".length() + "approve".length());
         register("bob/ann");
 
-        Operation prune = new QuorumOperation.PruneDecision(RELEASE);
+        Operation prune = QuorumCalls.prune(RELEASE);
         assertThat(chain.fail(BOB, prune)).isEqualTo(NOT_OWNER);
         assertThat(chain.fail(register("alice/voter"), prune)).isEqualTo(NOT_OWNER);
         succeed(register("alice/ci", "release-"), prune);

@@ -5,14 +5,14 @@ import static io.quorate.modules.BuiltInTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
+import io.quorate.chain.module.Operation;
 import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.BuiltInQueries.Tally;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.decisions.Decision;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumEvents;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
@@ -32,15 +32,16 @@ class OpenBallotTest {
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4", "999, 500", "1000, 501"})
     void aMajorityOfInstancesDecides(int total, int quorum) {
         for (int vote = 1; vote <= quorum; vote++) {
-            QuorumResult.Voted voted = vote("anna/lunch", "soup", Optional.of(total));
+            QuorumProto.Result.Voted voted = vote("anna/lunch", "soup", Optional.of(total));
             boolean decides = vote == quorum;
-            assertThat(voted)
-                    .isEqualTo(new QuorumResult.Voted(
-                            "anna/lunch",
-                            vote,
-                            quorum,
-                            decides ? Decision.Status.DECIDED : Decision.Status.OPEN,
-                            decides ? Optional.of("soup") : Optional.empty()));
+            QuorumProto.Result.Voted.Builder expected = QuorumProto.Result.Voted.newBuilder()
+                    .setDecision("anna/lunch")
+                    .setVoteCount(vote)
+                    .setQuorum(quorum);
+            if (decides) {
+                expected.setStatus(QuorumProto.Status.DECIDED).setResult("soup");
+            }
+            assertThat(voted).isEqualTo(expected.build());
         }
         assertThat(view("anna/lunch").status()).isEqualTo(Decision.Status.DECIDED);
         assertThat(chain.events(QuorumEvents.DECISION_OPENED)).hasSize(1);
@@ -77,7 +78,8 @@ class OpenBallotTest {
         Optional<Integer> total = Optional.of(2 * values.size() - 1);
         Optional<String> decided = Optional.empty();
         for (String value : values) {
-            decided = vote("anna/lunch", value, total).finalDecision();
+            QuorumProto.Result.Voted voted = vote("anna/lunch", value, total);
+            decided = voted.hasResult() ? Optional.of(voted.getResult()) : Optional.empty();
         }
         assertThat(decided).contains(winner);
         assertThat(view("anna/lunch").result()).contains(winner);
@@ -90,7 +92,7 @@ class OpenBallotTest {
         assertThat(view("anna/lunch").rules().totalInstances()).isEqualTo(3);
         assertThat(view("anna/lunch").rules().required()).isEqualTo(2);
         assertThat(view("anna/lunch").result()).isEmpty();
-        assertThat(vote("anna/lunch", "stew", Optional.of(3)).finalDecision()).contains("soup");
+        assertThat(vote("anna/lunch", "stew", Optional.of(3)).getResult()).isEqualTo("soup");
     }
 
     @Test
@@ -124,7 +126,7 @@ class OpenBallotTest {
         assertThat(chain.refused(cast("i", "anna/lunch", "soup"))).isEqualTo(FailureCode.ALREADY_VOTED);
         assertThat(chain.refused(cast("i", "anna/lunch", "stew"))).isEqualTo(FailureCode.ALREADY_VOTED);
         assertThat(view("anna/lunch").tally()).containsExactly(new Tally("soup", 1));
-        assertThat(((QuorumResult.Voted) chain.cast(cast("i", "anna/dinner", "soup"))).voteCount())
+        assertThat(chain.cast(cast("i", "anna/dinner", "soup")).getVoted().getVoteCount())
                 .as("another decision")
                 .isEqualTo(1);
     }
@@ -150,19 +152,19 @@ class OpenBallotTest {
     void theFirstApplicableFailureCodeIsReturned() {
         Optional<Integer> bad = Optional.of(0);
         Optional<Integer> different = Optional.of(9);
-        CastVote vote = new CastVote("anna/i", "anna/lunch", "soup", bad);
-        assertThat(chain.fail(BEN, new CastVote("anna/ghost", "anna/lunch", "soup", bad)))
+        Operation vote = QuorumCalls.vote("anna/i", "anna/lunch", "soup", bad);
+        assertThat(chain.fail(BEN, QuorumCalls.vote("anna/ghost", "anna/lunch", "soup", bad)))
                 .isEqualTo(FailureCode.NOT_REGISTERED);
 
         chain.cast(cast("i", "anna/lunch", "soup"));
         assertThat(chain.fail(BEN, vote)).isEqualTo(FailureCode.NOT_OWNER);
         assertThat(chain.refused(vote)).isEqualTo(FailureCode.INVALID_TOTAL);
-        assertThat(chain.refused(new CastVote("anna/i", "anna/lunch", "soup", different)))
+        assertThat(chain.refused(QuorumCalls.vote("anna/i", "anna/lunch", "soup", different)))
                 .isEqualTo(FailureCode.RULES_MISMATCH);
 
         vote("anna/lunch", "soup", Optional.empty());
         assertThat(chain.refused(vote)).isEqualTo(FailureCode.INVALID_TOTAL);
-        assertThat(chain.refused(new CastVote("anna/i", "anna/lunch", "soup", different)))
+        assertThat(chain.refused(QuorumCalls.vote("anna/i", "anna/lunch", "soup", different)))
                 .isEqualTo(FailureCode.RULES_MISMATCH);
         assertThat(chain.refused(cast("i", "anna/lunch", "soup"))).isEqualTo(FailureCode.DECISION_CLOSED);
     }
@@ -204,7 +206,7 @@ class OpenBallotTest {
 
     @Test
     void aFailedTransactionEmitsNoEvents() {
-        CastVote deciding = new CastVote("anna/a", "anna/lunch", "soup", Optional.of(1));
+        Operation deciding = QuorumCalls.vote("anna/a", "anna/lunch", "soup", Optional.of(1));
 
         assertThat(chain.refused(deciding, deciding)).isEqualTo(FailureCode.DECISION_CLOSED);
         assertThat(chain.events()).isEmpty();
@@ -214,27 +216,29 @@ class OpenBallotTest {
 
     @Test
     void theLongestTopicAndTheLongestValueWork() {
-        String topic = "anna/" + "\uD83D\uDE80".repeat(QuorumOperation.MAX_TOPIC_CHARACTERS - "anna/".length());
-        String value = "v".repeat(QuorumOperation.MAX_VOTE_BYTES);
-        chain.cast(new CastVote("anna/a", topic, value, Optional.of(1)));
+        String topic = "anna/" + "\uD83D\uDE80".repeat(QuorumCalls.MAX_TOPIC_CHARACTERS - "anna/".length());
+        String value = "v".repeat(QuorumCalls.MAX_VOTE_BYTES);
+        chain.cast(QuorumCalls.vote("anna/a", topic, value, Optional.of(1)));
 
         assertThat(view(topic).result()).contains(value);
     }
 
     private int voters;
 
-    private QuorumResult.Voted vote(String topic, String value, Optional<Integer> total) {
+    private QuorumProto.Result.Voted vote(String topic, String value, Optional<Integer> total) {
         String id = "anna/voter-" + voters++;
-        return (QuorumResult.Voted) chain.register(id).cast(new CastVote(id, topic, value, total));
+        return chain.register(id)
+                .cast(QuorumCalls.vote(id, topic, value, total))
+                .getVoted();
     }
 
     private FailureCode refusedVote(String topic, Optional<Integer> total) {
         String id = "anna/voter-" + voters++;
-        return chain.register(id).refused(new CastVote(id, topic, "other", total));
+        return chain.register(id).refused(QuorumCalls.vote(id, topic, "other", total));
     }
 
-    private static CastVote cast(String instance, String topic, String value) {
-        return new CastVote(Poll.id(instance), topic, value, Optional.empty());
+    private static Operation cast(String instance, String topic, String value) {
+        return QuorumCalls.vote(Poll.id(instance), topic, value, Optional.empty());
     }
 
     private DecisionView view(String topic) {

@@ -5,47 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
 import io.quorate.chain.GoldenFiles;
 import io.quorate.chain.MemberChain;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
-import io.quorate.chain.slashing.Slash;
-import io.quorate.chain.slashing.Slashed;
+import io.quorate.chain.proto.StakingProto;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation.Leave;
-import io.quorate.chain.staking.StakingOperation.Unjail;
-import io.quorate.chain.staking.StakingResult;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Blake3;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Request;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
-import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
-import io.quorate.modules.quorum.QuorumResult;
-import io.quorate.modules.values.KvOperation.DeleteValue;
-import io.quorate.modules.values.KvOperation.Expected;
-import io.quorate.modules.values.KvOperation.PutValue;
-import io.quorate.modules.values.KvResult;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.VotingPower;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -62,37 +48,37 @@ class OperationTest {
     static List<Operation> operations() {
         Bytes value = Bytes.of(new byte[] {0, -1, 7});
         return List.of(
-                new CastVote("alice/" + "Az09._-".repeat(9) + "x", "t", "v", Optional.empty()),
-                new CastVote("alice/i", "topic", "value", Optional.empty()),
-                new CastVote("alice/i", "Grüße \uD83D\uDE80", "ja\nnein", Optional.of(-5)),
-                new PutValue("alice/k", value, Optional.empty()),
-                new PutValue("alice/k", Bytes.of(new byte[0]), Optional.of(new Expected.Absent())),
-                new PutValue("k".repeat(256), value, Optional.of(new Expected.Present(value))),
-                new DeleteValue("alice/k", Optional.empty()),
-                new DeleteValue("alice/k", Optional.of(value)),
+                QuorumCalls.vote("alice/" + "Az09._-".repeat(9) + "x", "t", "v", Optional.empty()),
+                QuorumCalls.vote("alice/i", "topic", "value", Optional.empty()),
+                QuorumCalls.vote("alice/i", "Grüße \uD83D\uDE80", "ja\nnein", Optional.of(-5)),
+                KvCalls.put("alice/k", value),
+                KvCalls.putIfAbsent("alice/k", Bytes.of(new byte[0])),
+                KvCalls.putIfEqual("k".repeat(256), value, value),
+                KvCalls.delete("alice/k"),
+                KvCalls.deleteIfEqual("alice/k", value),
                 MemberChain.join("x"),
-                new Leave(),
-                new Unjail(),
+                StakingCalls.leave(),
+                StakingCalls.unjail(),
                 MemberChain.rotation("x", MemberChain.votes("x"), MemberChain.votes("y")),
                 new SubmitEvidence(MemberChain.of(1, 1).equivocation("b", new Epoch(1), 4)),
-                new OpenDecision("topic", DecisionRules.ofFirst(1000)),
-                new OpenDecision("t", LISTED),
-                new OpenDecision(
+                QuorumCalls.open("topic", DecisionRules.ofFirst(1000)),
+                QuorumCalls.open("t", LISTED),
+                QuorumCalls.open(
                         "t",
                         new DecisionRules(
                                 new Electorate.Listed(List.of("alice/x")),
                                 QuorumKind.PLURALITY,
                                 Weighting.EFFECTIVE,
                                 new BallotRule.Open(Optional.of(new BlockTime(5))))),
-                new OpenDecision("t", GROUPED),
-                new CommitBallot("alice/i", "t", COMMITMENT),
-                new RevealBallot("alice/i", "t", "v", NONCE),
-                new PruneDecision("t"),
-                new OpenDecision("t", GROUPED, Optional.of(REQUEST)),
+                QuorumCalls.open("t", GROUPED),
+                QuorumCalls.commit("alice/i", "t", COMMITMENT),
+                QuorumCalls.reveal("alice/i", "t", "v", NONCE),
+                QuorumCalls.prune("t"),
+                QuorumCalls.open("t", GROUPED, Optional.of(REQUEST)),
                 SignedPoll.signed(VoteStatement.vote(BuiltInTestChain.ID, "t", REQUEST, "alice/i", "approve", "fine")),
                 SignedPoll.signed(VoteStatement.withdrawal(BuiltInTestChain.ID, "t", REQUEST, "alice/i", "")),
-                new QuorumOperation.WithdrawVote("alice/i", "t", "left", Optional.empty()),
-                new QuorumOperation.CancelDecision("t"));
+                QuorumCalls.withdraw("alice/i", "t", "left", Optional.empty()),
+                QuorumCalls.cancel("t"));
     }
 
     private static final Request REQUEST =
@@ -119,13 +105,13 @@ class OperationTest {
 
     @Test
     void theEncodingStaysTheSame() {
-        assertThat(hex(new PutValue("k", Bytes.ofText("v"), Optional.of(new Expected.Absent()))))
+        assertThat(hex(KvCalls.putIfAbsent("k", Bytes.ofText("v"))))
                 .isEqualTo("0a026b76" + "120a" + "0a08" + "0a016b" + "120176" + "1801");
         GoldenFiles.check(
                 getClass(),
                 "operations.txt",
                 operations().stream()
-                        .map(operation -> operation.getClass().getSimpleName() + " " + hex(operation))
+                        .map(operation -> operation.module() + " " + hex(operation))
                         .toList());
     }
 
@@ -162,23 +148,24 @@ class OperationTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new BallotRule.Secret(new BlockTime(5), new BlockTime(5)));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new RevealBallot("alice/i", "t", "v", Bytes.of(new byte[33])));
+                .isThrownBy(() -> QuorumCalls.reveal("alice/i", "t", "v", Bytes.of(new byte[33])));
     }
 
     @Test
     void instancesMayBeListedInAnyOrderButOnlyOnce() {
-        QuorumProto.Call.Builder call = listing("alice/b").call().toBuilder();
+        QuorumProto.Call.Builder call = ((QuorumProto.Call) listing("alice/b").call()).toBuilder();
         call.getOpenBuilder().getListedBuilder().addIds("alice/a");
-        assertThat(QuorumOperation.of(call.build())).isEqualTo(listing("alice/a", "alice/b"));
+        QuorumCalls.check(call.build());
+        assertThat(QuorumCalls.open("t", DecisionRules.of(call.getOpen()))).isEqualTo(listing("alice/a", "alice/b"));
 
         call.getOpenBuilder().getListedBuilder().addIds("alice/b");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> QuorumOperation.of(call.build()))
+                .isThrownBy(() -> QuorumCalls.check(call.build()))
                 .withMessage("an electorate lists an instance twice");
     }
 
-    private static OpenDecision listing(String... instances) {
-        return new OpenDecision(
+    private static Operation listing(String... instances) {
+        return QuorumCalls.open(
                 "t",
                 new DecisionRules(
                         new Electorate.Listed(List.of(instances)),
@@ -224,13 +211,13 @@ class OperationTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "a/b c", "a/ä", "a/", "/b", "a/b/c", "a b/c", "a\n", "a:", "\uD83D\uDE80"})
     void instanceIdsWithOtherCharactersAreRefused(String id) {
-        assertThatIllegalArgumentException().isThrownBy(() -> new CastVote(id, "t", "v", Optional.empty()));
+        assertThatIllegalArgumentException().isThrownBy(() -> QuorumCalls.vote(id, "t", "v", Optional.empty()));
     }
 
     @Test
     void lengthsAreLimited() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new CastVote("alice/" + "a".repeat(65), "t", "v", Optional.empty()));
+                .isThrownBy(() -> QuorumCalls.vote("alice/" + "a".repeat(65), "t", "v", Optional.empty()));
         assertThatIllegalArgumentException().isThrownBy(() -> vote("", "v"));
         assertThatIllegalArgumentException().isThrownBy(() -> vote("\uD83D\uDE80".repeat(129), "v"));
         assertThatIllegalArgumentException().isThrownBy(() -> vote("t", ""));
@@ -252,37 +239,57 @@ class OperationTest {
         assertThatIllegalArgumentException().isThrownBy(() -> put("\uD83D", 0));
     }
 
-    private static final Slash SLASH = new Slash(
-            BuiltInTestChain.ANNA,
-            BuiltInTestChain.ANNA,
-            Slash.Reason.COLLUSION,
-            Round.of(1, 2),
-            new VotingPower(3),
-            new VotingPower(4),
-            Hash.ZERO,
-            new Height(5),
-            new BlockTime(6),
-            new TransactionId(Hash.ZERO));
+    private static final ByteString ANNA = ByteString.copyFrom(BuiltInTestChain.ANNA.toBytes());
+    private static final ByteString ZERO = ByteString.copyFrom(Hash.ZERO.toBytes());
+    private static final StakingProto.Slash SLASH = StakingProto.Slash.newBuilder()
+            .setAccount(ANNA)
+            .setConsensusKey(ANNA)
+            .setReason(StakingProto.Slash.Reason.COLLUSION)
+            .setEpoch(1)
+            .setView(2)
+            .setPenalty(3)
+            .setRemainingStake(4)
+            .setEvidenceHash(ZERO)
+            .setHeight(5)
+            .setTimeMillis(6)
+            .setTransaction(ZERO)
+            .build();
+
+    private static Result result(String module, String text) throws IOException {
+        Message.Builder message =
+                BuiltInModules.SCHEMAS.find(module).orElseThrow().result().newBuilderForType();
+        TextFormat.merge(text, message);
+        return Result.of(module, message.build());
+    }
 
     @Test
-    void resultsAreEncodedAndDecoded() {
+    void resultsAreEncodedAndDecoded() throws IOException {
         List<String> lines = new ArrayList<>();
         for (Result result : List.of(
-                new StakingResult.Queued(0),
-                new StakingResult.Rotating(BuiltInTestChain.ANNA),
-                new QuorumResult.Voted("t", 1, 2, Decision.Status.OPEN, Optional.empty()),
-                new QuorumResult.Voted("t", 2, 1L << 62, Decision.Status.DECIDED, Optional.of("v")),
-                new QuorumResult.Opened("t", 7, 4),
-                new QuorumResult.Committed("t", 1),
-                new QuorumResult.Pruned("t"),
-                new KvResult.Put("k", false),
-                new KvResult.Deleted("k"),
-                new Slashed(List.of(SLASH, SLASH)))) {
+                result("staking", "queue_position: 0"),
+                Result.of(
+                        "staking",
+                        StakingProto.Result.newBuilder().setNextKey(ANNA).build()),
+                result("quorum", "voted { decision: 't' vote_count: 1 quorum: 2 status: OPEN }"),
+                result(
+                        "quorum",
+                        "voted { decision: 't' vote_count: 2 quorum: 0x4000000000000000 status: DECIDED result: 'v' }"),
+                result("quorum", "opened { decision: 't' total_instances: 7 quorum: 4 }"),
+                result("quorum", "committed { decision: 't' commit_count: 1 }"),
+                result("quorum", "pruned: 't'"),
+                result("kv", "replaced: 'k'"),
+                result("kv", "deleted: 'k'"),
+                Result.of(
+                        "slashing",
+                        StakingProto.Slashed.newBuilder()
+                                .addSlashes(SLASH)
+                                .addSlashes(SLASH)
+                                .build()))) {
             byte[] bytes = result.encode();
-            assertThat(BuiltInModules.result(bytes)).isEqualTo(result);
-            lines.add(result.getClass().getSimpleName() + " " + HexFormat.of().formatHex(bytes));
+            assertThat(Result.decode(result.message(), bytes)).isEqualTo(result.message());
+            lines.add(result.module() + " " + HexFormat.of().formatHex(bytes));
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> BuiltInModules.result(Arrays.copyOf(bytes, bytes.length - 1)));
+                    .isThrownBy(() -> Result.decode(result.message(), Arrays.copyOf(bytes, bytes.length - 1)));
         }
         GoldenFiles.check(getClass(), "results.txt", lines);
     }
@@ -303,12 +310,12 @@ class OperationTest {
         return bytes;
     }
 
-    private static CastVote vote(String topic, String value) {
-        return new CastVote("alice/i", topic, value, Optional.empty());
+    private static Operation vote(String topic, String value) {
+        return QuorumCalls.vote("alice/i", topic, value, Optional.empty());
     }
 
-    private static PutValue put(String key, int length) {
-        return new PutValue(key, Bytes.of(new byte[length]), Optional.empty());
+    private static Operation put(String key, int length) {
+        return KvCalls.put(key, Bytes.of(new byte[length]));
     }
 
     private static String hex(Operation operation) {

@@ -15,12 +15,7 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
-import io.quorate.modules.quorum.QuorumResult;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Rejection;
@@ -91,12 +86,12 @@ final class Poll {
     }
 
     Poll open(DecisionRules rules) {
-        chain.succeed(ANNA, new OpenDecision(TOPIC, rules));
+        chain.succeed(ANNA, QuorumCalls.open(TOPIC, rules));
         return this;
     }
 
     FailureCode refusedOpen(DecisionRules rules) {
-        return chain.fail(ANNA, new OpenDecision(TOPIC, rules));
+        return chain.fail(ANNA, QuorumCalls.open(TOPIC, rules));
     }
 
     /** Casts votes such as {@code a=soup b=stew} and returns the status after them. */
@@ -104,7 +99,8 @@ final class Poll {
         Status status = Status.OPEN;
         for (String vote : votes.split(" ", -1)) {
             String[] parts = vote.split("=", -1);
-            status = ((QuorumResult.Voted) chain.cast(cast(parts[0], parts[1]))).status();
+            status = Status.valueOf(
+                    chain.cast(cast(parts[0], parts[1])).getVoted().getStatus().name());
         }
         return status;
     }
@@ -113,8 +109,8 @@ final class Poll {
         return chain.refused(cast(instance, value));
     }
 
-    static CastVote cast(String instance, String value) {
-        return new CastVote(id(instance), TOPIC, value, Optional.empty());
+    static Operation cast(String instance, String value) {
+        return QuorumCalls.vote(id(instance), TOPIC, value, Optional.empty());
     }
 
     /** The fixed nonce of an instance. */
@@ -127,12 +123,12 @@ final class Poll {
         return Commitment.of(BuiltInTestChain.ID, TOPIC, id(instance), value, nonce(instance));
     }
 
-    static CommitBallot committing(String instance, String value) {
-        return new CommitBallot(id(instance), TOPIC, commitment(instance, value));
+    static Operation committing(String instance, String value) {
+        return QuorumCalls.commit(id(instance), TOPIC, commitment(instance, value));
     }
 
-    static RevealBallot revealing(String instance, String value) {
-        return new RevealBallot(id(instance), TOPIC, value, nonce(instance));
+    static Operation revealing(String instance, String value) {
+        return QuorumCalls.reveal(id(instance), TOPIC, value, nonce(instance));
     }
 
     /** Makes commitments in one block and returns their total number. */
@@ -140,7 +136,7 @@ final class Poll {
         Operation[] operations = List.of(votes.split(" ", -1)).stream()
                 .map(vote -> committing(vote.split("=", -1)[0], vote.split("=", -1)[1]))
                 .toArray(Operation[]::new);
-        return ((QuorumResult.Committed) chain.cast(operations)).commitCount();
+        return chain.cast(operations).getCommitted().getCommitCount();
     }
 
     FailureCode refusedCommit(String instance, String value) {
@@ -152,7 +148,7 @@ final class Poll {
         Operation[] operations = List.of(votes.split(" ", -1)).stream()
                 .map(vote -> revealing(vote.split("=", -1)[0], vote.split("=", -1)[1]))
                 .toArray(Operation[]::new);
-        return ((QuorumResult.Voted) chain.cast(operations)).status();
+        return Status.valueOf(chain.cast(operations).getVoted().getStatus().name());
     }
 
     FailureCode refusedReveal(String instance, String value) {
@@ -167,7 +163,7 @@ final class Poll {
     }
 
     FailureCode refusedPrune() {
-        return chain.fail(ANNA, new PruneDecision(TOPIC));
+        return chain.fail(ANNA, QuorumCalls.prune(TOPIC));
     }
 
     DecisionView view() {

@@ -20,11 +20,7 @@ import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.types.BlockTime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,8 +87,8 @@ class PrecedenceTest {
             open("committing", secret(2_000, 3_000));
             open("revealing", secret(500, 3_000));
             open("tallied", secret(500, 600));
-            chain.succeed(ANNA, new OpenDecision("anna/full", ofTwo(secret(2_000, 3_000))));
-            chain.succeed(ANNA, new OpenDecision("anna/pruned", DecisionRules.ofFirst(1)));
+            chain.succeed(ANNA, QuorumCalls.open("anna/full", ofTwo(secret(2_000, 3_000))));
+            chain.succeed(ANNA, QuorumCalls.open("anna/pruned", DecisionRules.ofFirst(1)));
             chain.cast(vote("a", "open"), vote("a", "closed"), vote("b", "closed"), vote("d", "closed"));
             chain.cast(vote("a", "pruned"), vote("a", "expired"));
             for (String topic : List.of("committing", "revealing", "tallied", "full")) {
@@ -105,7 +101,7 @@ class PrecedenceTest {
             chain.cast(reveal("a", "revealing"), reveal("a", "tallied"));
             chain.nextAt(at(900));
             chain.succeed(
-                    ANNA, new OpenDecision("anna/fresh", DecisionRules.ofFirst(1)), new PruneDecision("anna/pruned"));
+                    ANNA, QuorumCalls.open("anna/fresh", DecisionRules.ofFirst(1)), QuorumCalls.prune("anna/pruned"));
             chain.cast(vote("a", "fresh"));
             chain.nextAt(at(1_000));
         }
@@ -119,7 +115,7 @@ class PrecedenceTest {
         }
 
         private void open(String topic, BallotRule ballot) {
-            chain.succeed(ANNA, new OpenDecision("anna/" + topic, rulesWith(ballot)));
+            chain.succeed(ANNA, QuorumCalls.open("anna/" + topic, rulesWith(ballot)));
         }
 
         /** Uses up anna's limit of bytes. */
@@ -134,7 +130,7 @@ class PrecedenceTest {
         /** Uses up anna's limit of open decisions. */
         void openAll() {
             for (long i = 0; chain.queries().usage("anna").openDecisions() < LIMITS.openDecisions(); i++) {
-                chain.succeed(ANNA, new OpenDecision("anna/many" + i, DecisionRules.ofFirst(3)));
+                chain.succeed(ANNA, QuorumCalls.open("anna/many" + i, DecisionRules.ofFirst(3)));
             }
         }
     }
@@ -147,19 +143,19 @@ class PrecedenceTest {
         return rules(new Electorate.Open(2), QuorumKind.PLURALITY, ballot);
     }
 
-    private static CastVote vote(String instance, String topic) {
-        return new CastVote(Poll.id(instance), Poll.id(topic), "v", Optional.empty());
+    private static Operation vote(String instance, String topic) {
+        return QuorumCalls.vote(Poll.id(instance), Poll.id(topic), "v", Optional.empty());
     }
 
-    private static CommitBallot commit(String instance, String topic) {
-        return new CommitBallot(
+    private static Operation commit(String instance, String topic) {
+        return QuorumCalls.commit(
                 Poll.id(instance),
                 Poll.id(topic),
                 Commitment.of(BuiltInTestChain.ID, Poll.id(topic), Poll.id(instance), "v", nonce(instance)));
     }
 
-    private static RevealBallot reveal(String instance, String topic) {
-        return new RevealBallot(Poll.id(instance), Poll.id(topic), "v", nonce(instance));
+    private static Operation reveal(String instance, String topic) {
+        return QuorumCalls.reveal(Poll.id(instance), Poll.id(topic), "v", nonce(instance));
     }
 
     private static Fault topic(FailureCode code, String topic) {
@@ -193,7 +189,9 @@ class PrecedenceTest {
                 ALREADY_VOTED,
                 STATE_QUOTA);
         return pairs(
-                faults, "open", attempt -> new CastVote(attempt.instance, attempt.topic, attempt.value, attempt.total));
+                faults,
+                "open",
+                attempt -> QuorumCalls.vote(attempt.instance, attempt.topic, attempt.value, attempt.total));
     }
 
     @TestFactory
@@ -201,7 +199,7 @@ class PrecedenceTest {
         return pairs(
                 List.of(NOT_REGISTERED, NOT_OWNER, TOO_MANY_OPEN, STATE_QUOTA),
                 "new",
-                attempt -> new CastVote(attempt.instance, attempt.topic, attempt.value, attempt.total));
+                attempt -> QuorumCalls.vote(attempt.instance, attempt.topic, attempt.value, attempt.total));
     }
 
     @TestFactory
@@ -224,7 +222,7 @@ class PrecedenceTest {
         return pairs(
                 faults,
                 "new",
-                attempt -> new OpenDecision(
+                attempt -> QuorumCalls.open(
                         attempt.topic,
                         new DecisionRules(
                                 attempt.electorate, QuorumKind.PLURALITY, attempt.weighting, attempt.ballot)));
@@ -238,7 +236,7 @@ class PrecedenceTest {
                 topic(FailureCode.ALREADY_OPENED, "open"),
                 TOO_MANY_OPEN,
                 STATE_QUOTA);
-        return pairs(faults, "open", attempt -> new OpenDecision(attempt.topic, rulesWith(attempt.ballot)))
+        return pairs(faults, "open", attempt -> QuorumCalls.open(attempt.topic, rulesWith(attempt.ballot)))
                 .filter(test -> test.getDisplayName().contains("CLOSED")
                         || test.getDisplayName().contains("ALREADY_OPENED"));
     }
@@ -248,9 +246,9 @@ class PrecedenceTest {
         State state = new State();
         assertThat(state.chain.fail(
                         ANNA,
-                        new OpenDecision("anna/expired", rulesWith(new BallotRule.Open(Optional.of(state.at(500)))))))
+                        QuorumCalls.open("anna/expired", rulesWith(new BallotRule.Open(Optional.of(state.at(500)))))))
                 .isEqualTo(FailureCode.DECISION_CLOSED);
-        assertThat(state.chain.fail(ANNA, new OpenDecision("anna/revealing", rulesWith(state.secret(500, 3_000)))))
+        assertThat(state.chain.fail(ANNA, QuorumCalls.open("anna/revealing", rulesWith(state.secret(500, 3_000)))))
                 .isEqualTo(FailureCode.ALREADY_OPENED);
     }
 
@@ -291,7 +289,7 @@ class PrecedenceTest {
         return pairs(
                 faults,
                 "revealing",
-                attempt -> new RevealBallot(attempt.instance, attempt.topic, attempt.value, nonce(attempt.instance)));
+                attempt -> QuorumCalls.reveal(attempt.instance, attempt.topic, attempt.value, nonce(attempt.instance)));
     }
 
     @TestFactory
@@ -303,7 +301,7 @@ class PrecedenceTest {
                 topic(FailureCode.TOO_EARLY, "open"),
                 topic(FailureCode.TOO_EARLY, "committing"),
                 topic(FailureCode.TOO_EARLY, "fresh"));
-        return pairs(faults, "closed", attempt -> new PruneDecision(attempt.topic))
+        return pairs(faults, "closed", attempt -> QuorumCalls.prune(attempt.topic))
                 // A missing decision has no owner.
                 .filter(test -> !test.getDisplayName().equals("NOT_OWNER and NO_SUCH_DECISION"));
     }
@@ -352,10 +350,10 @@ class PrecedenceTest {
         BuiltInTestChain chain = new State().chain;
         chain.cast(vote("b", "open"));
         chain.cast(vote("b", "new"));
-        chain.succeed(ANNA, new OpenDecision("anna/newer", rules(listed("a", "b"), QuorumKind.PLURALITY)));
+        chain.succeed(ANNA, QuorumCalls.open("anna/newer", rules(listed("a", "b"), QuorumKind.PLURALITY)));
         chain.cast(commit("b", "committing"));
         chain.cast(reveal("b", "revealing"));
-        chain.succeed(ANNA, new PruneDecision("anna/closed"));
+        chain.succeed(ANNA, QuorumCalls.prune("anna/closed"));
     }
 
     private static Attempt attempt(String topic) {

@@ -9,8 +9,8 @@ import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -35,7 +35,7 @@ class ProposedBlockTest {
 
     @Test
     void leaderEndsItsBlockBeforeTheResultsOfVotesGrowTooLarge() {
-        List<Transaction> deciding = secondVotes("x".repeat(QuorumOperation.MAX_VOTE_BYTES));
+        List<Transaction> deciding = secondVotes("x".repeat(QuorumCalls.MAX_VOTE_BYTES));
 
         Execution proposed = propose(deciding);
 
@@ -48,7 +48,7 @@ class ProposedBlockTest {
 
     @Test
     void blockWhoseVotesHaveTooLargeResultsIsInvalid() {
-        List<Transaction> deciding = secondVotes("x".repeat(QuorumOperation.MAX_VOTE_BYTES));
+        List<Transaction> deciding = secondVotes("x".repeat(QuorumCalls.MAX_VOTE_BYTES));
 
         assertThat(chain.ledger().execute(chain.state(), next(), deciding))
                 .isInstanceOfSatisfying(
@@ -90,12 +90,11 @@ class ProposedBlockTest {
                 new Electorate.Listed(electors), QuorumKind.PLURALITY, new BallotRule.Open(Optional.of(deadline)));
         List<String> topics =
                 IntStream.range(0, 100).mapToObj(i -> "anna/t" + i).toList();
-        topics.forEach(topic -> chain.succeed(ANNA, new QuorumOperation.OpenDecision(topic, rules)));
+        topics.forEach(topic -> chain.succeed(ANNA, QuorumCalls.open(topic, rules)));
         chain.block(deadline.plus(Duration.ofSeconds(1)), List.of());
         chain.nextAt(deadline.plus(BuiltInSettings.DEFAULT.retention().plusHours(1)));
         chain.block();
-        chain.succeed(
-                ANNA, topics.stream().map(QuorumOperation.PruneDecision::new).toArray(Operation[]::new));
+        chain.succeed(ANNA, topics.stream().map(QuorumCalls::prune).toArray(Operation[]::new));
 
         Execution proposed = propose(votes(electors.get(0), "x"));
 
@@ -115,8 +114,7 @@ class ProposedBlockTest {
 
     private List<Transaction> votes(String instance, String value) {
         return IntStream.range(0, 2_000)
-                .mapToObj(i ->
-                        chain.ofVoter(new QuorumOperation.CastVote(instance, "anna/d" + i, value, Optional.empty())))
+                .mapToObj(i -> chain.ofVoter(QuorumCalls.vote(instance, "anna/d" + i, value, Optional.empty())))
                 .toList();
     }
 
@@ -139,10 +137,8 @@ class ProposedBlockTest {
         List<Transaction> openings = IntStream.range(0, 100)
                 .mapToObj(i -> chain.transaction(
                         ANNA,
-                        new QuorumOperation.OpenDecision("anna/t" + i, rules),
-                        failing
-                                ? new QuorumOperation.PruneDecision("none")
-                                : new KvOperation.PutValue("anna/k", Bytes.ofText("v"), Optional.empty())))
+                        QuorumCalls.open("anna/t" + i, rules),
+                        failing ? QuorumCalls.prune("none") : KvCalls.put("anna/k", Bytes.ofText("v"))))
                 .toList();
 
         List<TransactionResult> results = propose(openings).results();

@@ -15,12 +15,9 @@ import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumEvents;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -47,8 +44,8 @@ class PruningTest {
         Poll poll = decided();
         DecisionView before = poll.view();
 
-        assertThat(poll.then(3_800).chain.succeed(ANNA, new PruneDecision(TOPIC)))
-                .isEqualTo(new QuorumResult.Pruned(TOPIC));
+        assertThat(poll.then(3_800).chain.succeed(ANNA, QuorumCalls.prune(TOPIC)))
+                .isEqualTo(QuorumProto.Result.newBuilder().setPruned(TOPIC).build());
 
         DecisionView after = poll.view();
         assertThat(after.pruned()).isTrue();
@@ -72,7 +69,7 @@ class PruningTest {
 
         poll.then(3_799);
         assertThat(poll.refusedPrune()).isEqualTo(FailureCode.TOO_EARLY);
-        poll.then(3_800).chain.succeed(ANNA, new PruneDecision(TOPIC));
+        poll.then(3_800).chain.succeed(ANNA, QuorumCalls.prune(TOPIC));
     }
 
     @Test
@@ -82,7 +79,7 @@ class PruningTest {
 
         assertThat(poll.refusedPrune()).isEqualTo(FailureCode.TOO_EARLY);
         poll.then(100).chain.block();
-        poll.then(3_700).chain.succeed(ANNA, new PruneDecision(TOPIC));
+        poll.then(3_700).chain.succeed(ANNA, QuorumCalls.prune(TOPIC));
         assertThat(poll.view().status()).isEqualTo(Status.EXPIRED);
     }
 
@@ -91,8 +88,8 @@ class PruningTest {
         Poll poll = decided();
 
         poll.then(9_000);
-        assertThat(poll.chain.fail(BEN, new PruneDecision(TOPIC))).isEqualTo(FailureCode.NOT_OWNER);
-        assertThat(poll.chain.fail(ANNA, new PruneDecision("anna/dinner"))).isEqualTo(FailureCode.NO_SUCH_DECISION);
+        assertThat(poll.chain.fail(BEN, QuorumCalls.prune(TOPIC))).isEqualTo(FailureCode.NOT_OWNER);
+        assertThat(poll.chain.fail(ANNA, QuorumCalls.prune("anna/dinner"))).isEqualTo(FailureCode.NO_SUCH_DECISION);
     }
 
     @Test
@@ -107,7 +104,7 @@ class PruningTest {
         assertThat(poll.chain.queries().usage("ben").bytes())
                 .isEqualTo(bens + 3 * (64 + "ben/a".length() + 32) + 2 * 4);
 
-        poll.then(4_000).chain.succeed(ANNA, new PruneDecision(TOPIC));
+        poll.then(4_000).chain.succeed(ANNA, QuorumCalls.prune(TOPIC));
         poll.chain.block();
         assertThat(poll.chain.queries().usage("ben").bytes())
                 .as("the result is Ben's")
@@ -135,16 +132,16 @@ class PruningTest {
         }
         chain.register(ids);
         long registered = chain.queries().usage("ben").bytes();
-        chain.succeed(ANNA, new OpenDecision("anna/t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
+        chain.succeed(ANNA, QuorumCalls.open("anna/t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
         for (int from = 0; from < 501; from += 167) {
             chain.cast(ids.subList(from, from + 167).stream()
-                    .map(id -> new CastVote(id, "anna/t", "v", Optional.empty()))
+                    .map(id -> QuorumCalls.vote(id, "anna/t", "v", Optional.empty()))
                     .toArray(Operation[]::new));
         }
-        chain.succeed(ANNA, new OpenDecision("anna/u", rules(listed("ben/i0"), QuorumKind.PLURALITY)));
-        chain.cast(new CastVote("ben/i0", "anna/u", "v", Optional.empty()));
+        chain.succeed(ANNA, QuorumCalls.open("anna/u", rules(listed("ben/i0"), QuorumKind.PLURALITY)));
+        chain.cast(QuorumCalls.vote("ben/i0", "anna/u", "v", Optional.empty()));
         chain.nextAt(chain.time().plus(Duration.ofHours(3)));
-        chain.succeed(ANNA, new PruneDecision("anna/t"), new PruneDecision("anna/u"));
+        chain.succeed(ANNA, QuorumCalls.prune("anna/t"), QuorumCalls.prune("anna/u"));
 
         assertThat(chain.decision("anna/t").orElseThrow().votes()).isEmpty();
         int blocks = 0;
@@ -165,7 +162,7 @@ class PruningTest {
      */
     @Test
     void onlyTheResultStaysChargedAfterPruning() {
-        String large = "v".repeat(QuorumOperation.MAX_VOTE_BYTES);
+        String large = "v".repeat(QuorumCalls.MAX_VOTE_BYTES);
         for (QuorumKind quorum : List.of(QuorumKind.PLURALITY, QuorumKind.SUPERMAJORITY)) {
             Poll poll = new Poll(new BuiltInTestChain(HOUR), "ben/a", "ben/b", "ben/c");
             long bens = poll.chain.queries().usage("ben").bytes();
@@ -175,7 +172,7 @@ class PruningTest {
             poll.chain.cast(Poll.cast("bob/d", large));
             poll.vote("ben/a=x");
             poll.then(100).chain.block();
-            poll.then(4_000).chain.succeed(ANNA, new PruneDecision(TOPIC));
+            poll.then(4_000).chain.succeed(ANNA, QuorumCalls.prune(TOPIC));
             poll.chain.block();
 
             boolean decided = quorum == QuorumKind.PLURALITY;
@@ -205,8 +202,8 @@ class PruningTest {
                 List<Operation> votes = new ArrayList<>();
                 List<Operation> prunings = new ArrayList<>();
                 for (int topic = from; topic < from + 250; topic++) {
-                    votes.add(new CastVote("anna/a", "anna/t" + (10_000 + topic), "v", Optional.of(1)));
-                    prunings.add(new PruneDecision("anna/t" + (10_000 + topic)));
+                    votes.add(QuorumCalls.vote("anna/a", "anna/t" + (10_000 + topic), "v", Optional.of(1)));
+                    prunings.add(QuorumCalls.prune("anna/t" + (10_000 + topic)));
                 }
                 transactions.add(chain.ofVoter(votes.toArray(Operation[]::new)));
                 transactions.add(chain.transaction(ANNA, prunings.toArray(Operation[]::new)));
@@ -235,9 +232,9 @@ class PruningTest {
             for (int i = 0; i < each; i++) {
                 List<Operation> operations = new ArrayList<>();
                 if (block > 0) {
-                    operations.add(new PruneDecision("anna/t" + ((block - 1) * each + i + 1_000)));
+                    operations.add(QuorumCalls.prune("anna/t" + ((block - 1) * each + i + 1_000)));
                 }
-                operations.add(new OpenDecision(
+                operations.add(QuorumCalls.open(
                         "anna/t" + (block * each + i + 1_000),
                         rules(new Electorate.Listed(ids), QuorumKind.PLURALITY, soon)));
                 transactions.add(chain.transaction(ANNA, operations.toArray(Operation[]::new)));

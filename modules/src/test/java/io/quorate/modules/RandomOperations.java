@@ -10,14 +10,8 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
-import io.quorate.modules.values.KvOperation.DeleteValue;
-import io.quorate.modules.values.KvOperation.Expected;
-import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
@@ -97,14 +91,14 @@ final class RandomOperations {
     private Operation one(String instance, String topic, BlockTime time) {
         Optional<DecisionRules> known = Optional.ofNullable(rules.get(topic));
         return switch (random.nextInt(16)) {
-            case 1 -> new OpenDecision(topic, rulesOf(topic, time));
-            case 2 -> new PruneDecision(topic);
+            case 1 -> QuorumCalls.open(topic, rulesOf(topic, time));
+            case 2 -> QuorumCalls.prune(topic);
             case 3 -> put(instance);
-            case 4 -> new DeleteValue(key(instance), random.nextBoolean() ? Optional.empty() : Optional.of(small()));
+            case 4 -> delete(key(instance));
             default ->
                 // Mostly an operation that fits the topic.
                 known.isEmpty() && random.nextInt(4) > 0
-                        ? new OpenDecision(topic, rulesOf(topic, time))
+                        ? QuorumCalls.open(topic, rulesOf(topic, time))
                         : act(instance, topic, known, time);
         };
     }
@@ -116,7 +110,7 @@ final class RandomOperations {
             secret = !secret;
         }
         if (!secret) {
-            return new CastVote(instance, topic, value(), total());
+            return QuorumCalls.vote(instance, topic, value(), total());
         }
         if (random.nextInt(8) == 0 ^ isLate(topic, time)) {
             return reveal(instance, topic);
@@ -208,30 +202,34 @@ final class RandomOperations {
         return time.plus(Duration.ofSeconds(seconds));
     }
 
-    private CommitBallot commit(String instance, String topic) {
+    private Operation commit(String instance, String topic) {
         byte[] nonce = new byte[Commitment.NONCE_BYTES];
         random.nextBytes(nonce);
         Secret secret = secrets.computeIfAbsent(instance + " " + topic, name -> new Secret(value(), Bytes.of(nonce)));
         // Sometimes the commitment of another instance.
         String committer = random.nextInt(16) == 0 ? instance(0, 0) : instance;
         Hash commitment = Commitment.of(BuiltInTestChain.ID, topic, committer, secret.value(), secret.nonce());
-        return new CommitBallot(instance, topic, commitment);
+        return QuorumCalls.commit(instance, topic, commitment);
     }
 
-    private RevealBallot reveal(String instance, String topic) {
+    private Operation reveal(String instance, String topic) {
         Secret secret = Optional.ofNullable(secrets.get(instance + " " + topic))
                 .orElse(new Secret("a", Bytes.of(new byte[Commitment.NONCE_BYTES])));
-        return new RevealBallot(instance, topic, random.nextInt(6) == 0 ? value() : secret.value(), secret.nonce());
+        return QuorumCalls.reveal(instance, topic, random.nextInt(6) == 0 ? value() : secret.value(), secret.nonce());
     }
 
-    private PutValue put(String instance) {
+    private Operation put(String instance) {
         Bytes value = random.nextInt(9) == 0 ? Bytes.of(new byte[random.nextInt(300)]) : small();
-        Optional<Expected> expected = switch (random.nextInt(4)) {
-            case 0 -> Optional.of(new Expected.Absent());
-            case 1 -> Optional.of(new Expected.Present(small()));
-            default -> Optional.empty();
-        };
-        return new PutValue(key(instance), value, expected);
+        int condition = random.nextInt(4);
+        if (condition == 1) {
+            Bytes expected = small();
+            return KvCalls.putIfEqual(key(instance), value, expected);
+        }
+        return condition == 0 ? KvCalls.putIfAbsent(key(instance), value) : KvCalls.put(key(instance), value);
+    }
+
+    private Operation delete(String key) {
+        return random.nextBoolean() ? KvCalls.delete(key) : KvCalls.deleteIfEqual(key, small());
     }
 
     private String key(String instance) {

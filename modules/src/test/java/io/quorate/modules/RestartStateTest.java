@@ -7,7 +7,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.QuorumKind;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.TransactionResult;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ class RestartStateTest {
         poll.open(Poll.rules(Poll.listed("a", "b", "c"), QuorumKind.PLURALITY, poll.secret(100, 200)));
         poll.commit("a=soup");
         restart(poll.chain, 7);
-        poll.chain.cast(new QuorumOperation.CommitBallot(
+        poll.chain.cast(QuorumCalls.commit(
                 "anna/b", Poll.TOPIC, Commitment.of(NEW, Poll.TOPIC, "anna/b", "soup", Poll.nonce("b"))));
 
         assertThat(poll.refusedCommit("a", "stew")).isEqualTo(FailureCode.ALREADY_VOTED);

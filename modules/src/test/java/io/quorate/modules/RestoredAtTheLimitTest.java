@@ -8,11 +8,9 @@ import io.quorate.chain.module.Operation;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
@@ -49,17 +47,17 @@ class RestoredAtTheLimitTest {
         BlockTime first = chain.time().plus(Duration.ofHours(1));
         prepare(
                 DEADLINES,
-                i -> new OpenDecision(
+                i -> QuorumCalls.open(
                         "anna/timed" + i,
                         Poll.rules(
                                 new Electorate.Open(1),
                                 QuorumKind.PLURALITY,
                                 new BallotRule.Open(Optional.of(first.plus(Duration.ofSeconds(i)))))));
-        prepare(LONG_VOTES, i -> vote("anna/a", "anna/long" + i, "x".repeat(QuorumOperation.MAX_VOTE_BYTES)));
+        prepare(LONG_VOTES, i -> vote("anna/a", "anna/long" + i, "x".repeat(QuorumCalls.MAX_VOTE_BYTES)));
         SortedMap<StateKey, byte[]> restored = RestoredStateTest.restored(chain.entries(), chain.root());
 
         int votes = largest(LONG_VOTES, count -> executed(block(count, MARGIN_BYTES)) instanceof Execution);
-        int padding = largest(KvOperation.MAX_VALUE_BYTES, bytes -> executed(block(votes, bytes)) instanceof Execution);
+        int padding = largest(KvCalls.MAX_VALUE_BYTES, bytes -> executed(block(votes, bytes)) instanceof Execution);
 
         for (int bytes : new int[] {padding - MARGIN_BYTES, padding}) {
             List<Transaction> block = block(votes, bytes);
@@ -92,17 +90,19 @@ class RestoredAtTheLimitTest {
         IntStream.rangeClosed(1, CLOSED)
                 .forEach(i -> operations.add(vote("anna/a", "anna/timed" + (DEADLINES - i), "y")));
         IntStream.range(0, votes).forEach(i -> operations.add(vote("anna/b", "anna/long" + i, "y")));
-        operations.add(new PutValue("anna/padding", Bytes.of(new byte[padding]), Optional.empty()));
-        operations.add(new PutValue("anna/last", Bytes.of(new byte[0]), Optional.empty()));
+        operations.add(KvCalls.put("anna/padding", Bytes.of(new byte[padding])));
+        operations.add(KvCalls.put("anna/last", Bytes.of(new byte[0])));
         return operations.stream().map(this::transaction).toList();
     }
 
     private Transaction transaction(Operation operation) {
-        return operation instanceof CastVote ? chain.ofVoter(operation) : chain.transaction(ANNA, operation);
+        return operation.call() instanceof QuorumProto.Call call && call.hasVote()
+                ? chain.ofVoter(operation)
+                : chain.transaction(ANNA, operation);
     }
 
     private static Operation vote(String instance, String topic, String value) {
-        return new CastVote(instance, topic, value, Optional.empty());
+        return QuorumCalls.vote(instance, topic, value, Optional.empty());
     }
 
     private Outcome executed(List<Transaction> block) {

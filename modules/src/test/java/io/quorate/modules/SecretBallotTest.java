@@ -8,6 +8,7 @@ import static io.quorate.modules.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
+import io.quorate.chain.module.Operation;
 import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.BuiltInQueries.Tally;
 import io.quorate.modules.ballots.Ballot;
@@ -16,9 +17,8 @@ import io.quorate.modules.ballots.SealedBallot;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumEvents;
-import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
-import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
@@ -117,7 +117,7 @@ class SecretBallotTest {
         Poll poll = poll();
         Transaction reveal = poll.chain.ofVoter(Poll.committing("b", "soup"), Poll.revealing("a", "soup"));
         Transaction other = poll.chain.ofVoter(
-                Poll.committing("a", "soup"), new RevealBallot("anna/a", "dinner", "soup", nonce("a")));
+                Poll.committing("a", "soup"), QuorumCalls.reveal("anna/a", "dinner", "soup", nonce("a")));
 
         assertThat(poll.withheldAt(99, reveal)).contains("TOO_EARLY");
         assertThat(poll.withheldAt(100, reveal)).isEmpty();
@@ -142,11 +142,10 @@ class SecretBallotTest {
     @Test
     void theNumberOfDecisionsThatATransactionRevealsIsLimited() {
         Poll poll = poll();
-        RevealBallot[] same =
-                Collections.nCopies(100, Poll.revealing("a", "soup")).toArray(RevealBallot[]::new);
-        RevealBallot[] many = IntStream.rangeClosed(0, 16)
-                .mapToObj(number -> new RevealBallot("anna/a", "topic" + number, "soup", nonce("a")))
-                .toArray(RevealBallot[]::new);
+        Operation[] same = Collections.nCopies(100, Poll.revealing("a", "soup")).toArray(Operation[]::new);
+        Operation[] many = IntStream.rangeClosed(0, 16)
+                .mapToObj(number -> QuorumCalls.reveal("anna/a", "topic" + number, "soup", nonce("a")))
+                .toArray(Operation[]::new);
 
         assertThat(poll.withheldAt(100, poll.chain.ofVoter(same))).isEmpty();
         assertThat(poll.withheldAt(100, poll.chain.ofVoter(many))).contains("TOO_MANY_REVEALS");
@@ -179,7 +178,7 @@ class SecretBallotTest {
 
         poll.then(100);
         assertThat(poll.refusedReveal("a", "stew")).isEqualTo(FailureCode.INVALID_REVEAL);
-        assertThat(poll.chain.refused(new RevealBallot("anna/a", Poll.TOPIC, "soup", nonce("b"))))
+        assertThat(poll.chain.refused(QuorumCalls.reveal("anna/a", Poll.TOPIC, "soup", nonce("b"))))
                 .isEqualTo(FailureCode.INVALID_REVEAL);
         poll.reveal("a=soup");
         assertThat(poll.refusedReveal("a", "soup")).isEqualTo(FailureCode.ALREADY_VOTED);
@@ -190,11 +189,11 @@ class SecretBallotTest {
     void aCopiedCommitmentCannotBeRevealed() {
         Poll poll = poll();
         poll.chain.cast(Poll.committing("a", "soup"));
-        poll.chain.cast(new CommitBallot("anna/b", Poll.TOPIC, commitment("a", "soup")));
+        poll.chain.cast(QuorumCalls.commit("anna/b", Poll.TOPIC, commitment("a", "soup")));
 
         poll.then(100).reveal("a=soup");
         for (Bytes nonce : List.of(nonce("a"), nonce("b"))) {
-            assertThat(poll.chain.refused(new RevealBallot("anna/b", Poll.TOPIC, "soup", nonce)))
+            assertThat(poll.chain.refused(QuorumCalls.reveal("anna/b", Poll.TOPIC, "soup", nonce)))
                     .isEqualTo(FailureCode.INVALID_REVEAL);
         }
     }
@@ -202,7 +201,7 @@ class SecretBallotTest {
     @Test
     void aCommitmentOfAnotherDecisionCannotBeRevealed() {
         Poll poll = poll();
-        poll.chain.cast(new CommitBallot(
+        poll.chain.cast(QuorumCalls.commit(
                 "anna/a", Poll.TOPIC, Commitment.of(BuiltInTestChain.ID, "dinner", "anna/a", "soup", nonce("a"))));
 
         poll.then(100);

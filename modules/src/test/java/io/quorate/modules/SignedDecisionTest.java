@@ -35,14 +35,9 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumEvents;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.CancelDecision;
-import io.quorate.modules.quorum.QuorumOperation.CastSignedVote;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
-import io.quorate.modules.quorum.QuorumOperation.WithdrawVote;
-import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Rejection;
@@ -82,14 +77,14 @@ class SignedDecisionTest {
                     Poll.rules(listed, QuorumKind.MAJORITY, new BallotRule.Secret(poll.at(5), poll.at(9))),
                     new DecisionRules(listed, QuorumKind.MAJORITY, Weighting.STAKE, BallotRule.withoutDeadline()))) {
                 assertThatIllegalArgumentException()
-                        .isThrownBy(() -> new OpenDecision(TOPIC, rules, Optional.of(RELEASE)));
+                        .isThrownBy(() -> QuorumCalls.open(TOPIC, rules, Optional.of(RELEASE)));
             }
         }
 
         @Test
         void votingMayNotOutlastTheValidity() {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> new OpenDecision(TOPIC, poll.majority(), Optional.of(validUntil(999))));
+                    .isThrownBy(() -> QuorumCalls.open(TOPIC, poll.majority(), Optional.of(validUntil(999))));
             poll.open(poll.majority(), validUntil(1000));
         }
 
@@ -99,9 +94,9 @@ class SignedDecisionTest {
             String text = "a" + Character.toString(character) + "b";
             for (Runnable use : List.<Runnable>of(
                     () -> new RequestSubject(text, APP.sha256()),
-                    () -> new OpenDecision("anna/" + text, poll.majority(), Optional.of(RELEASE)),
+                    () -> QuorumCalls.open("anna/" + text, poll.majority(), Optional.of(RELEASE)),
                     () -> poll.statement("alice/a", text),
-                    () -> new WithdrawVote("alice/a", TOPIC, text, Optional.empty()),
+                    () -> QuorumCalls.withdraw("alice/a", TOPIC, text, Optional.empty()),
                     () -> new Request("", "https://" + text, List.of(), Optional.empty()))) {
                 assertThatIllegalArgumentException().isThrownBy(use::run);
             }
@@ -110,10 +105,10 @@ class SignedDecisionTest {
         @Test
         void openingFailsIfTooFewElectorsHaveKeysToDecide() {
             poll.manage("alice/a", InstanceKeyRules.revoke("alice/a"));
-            chain.succeed(ANNA, new OpenDecision("anna/three", poll.majority(), Optional.of(RELEASE)));
+            chain.succeed(ANNA, QuorumCalls.open("anna/three", poll.majority(), Optional.of(RELEASE)));
             poll.manage("bob/b", InstanceKeyRules.revoke("bob/b"));
 
-            assertThat(chain.fail(ANNA, new OpenDecision(TOPIC, poll.majority(), Optional.of(RELEASE))))
+            assertThat(chain.fail(ANNA, QuorumCalls.open(TOPIC, poll.majority(), Optional.of(RELEASE))))
                     .isEqualTo(FailureCode.TOO_FEW_KEYS);
         }
 
@@ -121,9 +116,9 @@ class SignedDecisionTest {
         void aSecondOpeningTellsWhetherItsRequestIsTheSame() {
             poll.open();
 
-            assertThat(chain.fail(ANNA, new OpenDecision(TOPIC, poll.majority(), Optional.of(RELEASE))))
+            assertThat(chain.fail(ANNA, QuorumCalls.open(TOPIC, poll.majority(), Optional.of(RELEASE))))
                     .isEqualTo(FailureCode.ALREADY_OPENED);
-            assertThat(chain.fail(ANNA, new OpenDecision(TOPIC, poll.majority(), Optional.of(validUntil(2000)))))
+            assertThat(chain.fail(ANNA, QuorumCalls.open(TOPIC, poll.majority(), Optional.of(validUntil(2000)))))
                     .isEqualTo(FailureCode.RULES_MISMATCH);
         }
 
@@ -131,8 +126,8 @@ class SignedDecisionTest {
         void whoeverMayWriteTheTopicCancelsItWhileItIsOpen() {
             poll.open().vote(YES, "alice/a");
 
-            assertThat(chain.fail(BEN, new CancelDecision(TOPIC))).isEqualTo(FailureCode.NOT_OWNER);
-            chain.succeed(ANNA, new CancelDecision(TOPIC));
+            assertThat(chain.fail(BEN, QuorumCalls.cancel(TOPIC))).isEqualTo(FailureCode.NOT_OWNER);
+            chain.succeed(ANNA, QuorumCalls.cancel(TOPIC));
 
             assertThat(poll.view().status()).isEqualTo(Status.CANCELLED);
             assertThat(poll.refusedVote(YES, "bob/b")).isEqualTo(FailureCode.DECISION_CLOSED);
@@ -142,10 +137,10 @@ class SignedDecisionTest {
         @Test
         void neitherADecidedNorAnUnsignedDecisionCanBeCancelled() {
             poll.open().vote(YES, "alice/a", "bob/b", "charlie/c");
-            chain.succeed(ANNA, new OpenDecision("anna/plain", poll.majority()));
+            chain.succeed(ANNA, QuorumCalls.open("anna/plain", poll.majority()));
 
-            assertThat(chain.fail(ANNA, new CancelDecision(TOPIC))).isEqualTo(FailureCode.DECISION_CLOSED);
-            assertThat(chain.fail(ANNA, new CancelDecision("anna/plain"))).isEqualTo(FailureCode.RULES_MISMATCH);
+            assertThat(chain.fail(ANNA, QuorumCalls.cancel(TOPIC))).isEqualTo(FailureCode.DECISION_CLOSED);
+            assertThat(chain.fail(ANNA, QuorumCalls.cancel("anna/plain"))).isEqualTo(FailureCode.RULES_MISMATCH);
         }
 
         @Test
@@ -167,16 +162,16 @@ class SignedDecisionTest {
             poll.open().vote(YES, "alice/a", "bob/b", "charlie/c");
             chain.nextAt(poll.at(1_000_000_000));
 
-            assertThat(chain.fail(ANNA, new PruneDecision(TOPIC))).isEqualTo(FailureCode.TOO_EARLY);
+            assertThat(chain.fail(ANNA, QuorumCalls.prune(TOPIC))).isEqualTo(FailureCode.TOO_EARLY);
         }
 
         @Test
         void aRequestWithoutAResultIsPrunedAfterTheRetention() {
             poll.open();
-            chain.succeed(ANNA, new CancelDecision(TOPIC));
+            chain.succeed(ANNA, QuorumCalls.cancel(TOPIC));
             chain.nextAt(poll.at(1_000_000));
 
-            chain.succeed(ANNA, new PruneDecision(TOPIC));
+            chain.succeed(ANNA, QuorumCalls.prune(TOPIC));
 
             assertThat(chain.queries().usage("anna").bytes()).isEqualTo(128L + TOPIC.length());
         }
@@ -188,9 +183,9 @@ class SignedDecisionTest {
             poll.withdraw("alice/a");
             poll.vote(YES, "bob/b", "charlie/c", "ben/d");
             chain.nextAt(poll.at(999_999));
-            assertThat(chain.fail(ANNA, new PruneDecision(TOPIC))).isEqualTo(FailureCode.TOO_EARLY);
+            assertThat(chain.fail(ANNA, QuorumCalls.prune(TOPIC))).isEqualTo(FailureCode.TOO_EARLY);
 
-            chain.succeed(ANNA, new PruneDecision(TOPIC));
+            chain.succeed(ANNA, QuorumCalls.prune(TOPIC));
 
             assertThat(Stream.of("anna", "alice", "bob", "charlie", "ben")
                             .map(member -> chain.queries().usage(member).bytes()))
@@ -209,7 +204,7 @@ class SignedDecisionTest {
             SignedPoll large = new SignedPoll(BuiltInTestChain.fresh(), voters);
             Request request = new Request("d".repeat(Request.MAX_DESCRIPTION_BYTES), "", List.of(), Optional.empty());
             for (int i = 0; i < 12; i++) {
-                large.chain.succeed(ANNA, new OpenDecision("anna/" + i, large.majority(), Optional.of(request)));
+                large.chain.succeed(ANNA, QuorumCalls.open("anna/" + i, large.majority(), Optional.of(request)));
             }
             large.open(large.majority(), request);
             large.vote("one", voters.subList(0, 50).toArray(String[]::new));
@@ -257,7 +252,7 @@ class SignedDecisionTest {
                     VoteStatement.vote(id, TOPIC, RELEASE, "bob/b", YES, "a comment"),
                     VoteStatement.withdrawal(id, TOPIC, RELEASE, "bob/b", ""))) {
                 VoteSignature signature = VoteSignature.sign(MemberChain.key("bob/b"), wrong);
-                assertThat(chain.fail(operatorOf("bob/b"), new CastSignedVote("bob/b", TOPIC, YES, "", signature)))
+                assertThat(chain.fail(operatorOf("bob/b"), QuorumCalls.signedVote("bob/b", TOPIC, YES, "", signature)))
                         .isEqualTo(FailureCode.INVALID_SIGNATURE);
             }
             poll.vote(YES, "bob/b");
@@ -281,7 +276,7 @@ class SignedDecisionTest {
             PublicKey key = BuiltInTestChain.keyOf("anna/program");
             poll.open(Poll.rules(Poll.listed("program"), QuorumKind.MAJORITY), RELEASE);
 
-            assertThat(chain.fail(key, new QuorumOperation.CastVote("anna/program", TOPIC, YES, Optional.empty())))
+            assertThat(chain.fail(key, QuorumCalls.vote("anna/program", TOPIC, YES, Optional.empty())))
                     .isEqualTo(FailureCode.RULES_MISMATCH);
             chain.succeed(key, signed(poll.statement("anna/program", YES)));
 
@@ -309,9 +304,10 @@ class SignedDecisionTest {
         void aLateVoteIsRecordedButChangesNoTally() {
             assertThat(poll.open().vote(YES, "alice/a", "bob/b", "charlie/c")).isEqualTo(Status.DECIDED);
 
-            QuorumResult.Voted late = (QuorumResult.Voted) chain.succeed(BEN, signed(poll.statement("ben/d", NO)));
+            QuorumProto.Result late = (QuorumProto.Result) chain.succeed(BEN, signed(poll.statement("ben/d", NO)));
 
-            assertThat(late.quorumReached()).isFalse();
+            assertThat(late.hasVoted()).isTrue();
+            assertThat(late.getVoted().hasResult()).isFalse();
             assertThat(poll.ballot("ben/d").late()).isTrue();
             assertThat(poll.tallied()).containsExactly("alice/a", "bob/b", "charlie/c");
             assertThat(chain.events(QuorumEvents.DECISION_MADE)).hasSize(1);
@@ -330,7 +326,7 @@ class SignedDecisionTest {
             poll.open();
             VoteSignature other = VoteSignature.sign(MemberChain.key("bob/b"), poll.statement("bob/b", NO));
             Transaction invalid =
-                    chain.transaction(operatorOf("bob/b"), new CastSignedVote("bob/b", TOPIC, YES, "", other));
+                    chain.transaction(operatorOf("bob/b"), QuorumCalls.signedVote("bob/b", TOPIC, YES, "", other));
 
             assertThat(((Execution) chain.tryBlock(chain.time(), List.of(invalid))).work())
                     .isGreaterThan(Price.SSH_SIGNATURE.units());
@@ -340,7 +336,7 @@ class SignedDecisionTest {
         void afterARestartOldBallotsKeepTheirChainAndNewOnesNameTheNewChain() {
             ChainId before = chain.genesis().chain();
             poll.open().vote(YES, "alice/a", "bob/b");
-            QuorumOperation unsent = signed(poll.statement("charlie/c", YES));
+            Operation unsent = signed(poll.statement("charlie/c", YES));
             chain.restart(new ChainId(APP.sha256()), chain.genesis().members(), 7);
 
             assertThat(chain.fail(operatorOf("charlie/c"), unsent)).isEqualTo(FailureCode.INVALID_SIGNATURE);
@@ -461,7 +457,7 @@ class SignedDecisionTest {
         void withoutASignatureOnlyAnOperatorOfTheVotersMemberWithdraws() {
             chain.register("alice/program");
             poll.open().vote(YES, "alice/a");
-            WithdrawVote unsigned = new WithdrawVote("alice/a", TOPIC, "", Optional.empty());
+            Operation unsigned = QuorumCalls.withdraw("alice/a", TOPIC, "", Optional.empty());
 
             assertThat(chain.fail(ANNA, unsigned)).isEqualTo(FailureCode.NOT_OWNER);
             assertThat(chain.fail(BuiltInTestChain.keyOf("alice/program"), unsigned))
@@ -492,7 +488,7 @@ class SignedDecisionTest {
 
             Optional<VoteSignature> copied = Optional.of(poll.ballot("alice/a").signature());
 
-            assertThat(chain.fail(ANNA, new WithdrawVote("alice/a", TOPIC, "", copied)))
+            assertThat(chain.fail(ANNA, QuorumCalls.withdraw("alice/a", TOPIC, "", copied)))
                     .isEqualTo(FailureCode.INVALID_SIGNATURE);
         }
 

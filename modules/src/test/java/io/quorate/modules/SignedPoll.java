@@ -26,7 +26,7 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.modules.decisions.SignedDecisions;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -83,7 +83,7 @@ final class SignedPoll {
 
     SignedPoll open(DecisionRules rules, Request asked) {
         request = asked;
-        chain.succeed(ANNA, new QuorumOperation.OpenDecision(TOPIC, rules, Optional.of(asked)));
+        chain.succeed(ANNA, QuorumCalls.open(TOPIC, rules, Optional.of(asked)));
         return this;
     }
 
@@ -95,12 +95,12 @@ final class SignedPoll {
         return VoteStatement.withdrawal(chain.genesis().chain(), TOPIC, request, voter, "by mistake");
     }
 
-    static QuorumOperation signed(VoteStatement statement) {
+    static Operation signed(VoteStatement statement) {
         return signed(statement, statement.voter());
     }
 
-    static QuorumOperation signed(VoteStatement statement, String key) {
-        return QuorumOperation.relay(statement, VoteSignature.sign(MemberChain.key(key), statement));
+    static Operation signed(VoteStatement statement, String key) {
+        return QuorumCalls.relay(statement, VoteSignature.sign(MemberChain.key(key), statement));
     }
 
     /** Casts one vote for each voter, and returns the status after them. */

@@ -7,8 +7,8 @@ import io.quorate.modules.approvals.Request;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +25,9 @@ class StateEncodingTest {
         Electorate groups = new Electorate.Grouped(List.of(Poll.ids("a"), Poll.ids("b")), 1, 1);
         poll.chain.succeed(
                 BuiltInTestChain.keyOf("anna/a"),
-                new QuorumOperation.OpenDecision("anna/grouped", Poll.rules(groups, QuorumKind.GROUPS)),
-                new QuorumOperation.CastVote("anna/a", "anna/grouped", "yes", Optional.empty()),
-                new KvOperation.PutValue("anna/key", Bytes.ofText("value"), Optional.empty()));
+                QuorumCalls.open("anna/grouped", Poll.rules(groups, QuorumKind.GROUPS)),
+                QuorumCalls.vote("anna/a", "anna/grouped", "yes", Optional.empty()),
+                KvCalls.put("anna/key", Bytes.ofText("value")));
 
         GoldenFiles.check(getClass(), "module-state.txt", GoldenFiles.lines(poll.chain.entries()));
         assertThat(Decision.fromBytes(poll.chain.entries().get(BuiltInQueries.decisionKey("anna/grouped")))

@@ -8,10 +8,9 @@ import io.quorate.chain.FailureCode;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumEvents;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.protocol.port.Application.Event;
 import java.util.Map;
 import java.util.Optional;
@@ -28,13 +27,13 @@ class SupermajorityTest {
         BuiltInTestChain chain = BuiltInTestChain.fresh();
         chain.succeed(
                 BuiltInTestChain.ANNA,
-                new QuorumOperation.OpenDecision(
-                        "anna/t", rules(new Electorate.Open(total), QuorumKind.SUPERMAJORITY)));
+                QuorumCalls.open("anna/t", rules(new Electorate.Open(total), QuorumKind.SUPERMAJORITY)));
         for (int i = 1; i <= needed; i++) {
-            QuorumResult.Voted voted = (QuorumResult.Voted)
-                    chain.register("anna/i" + i).cast(new CastVote("anna/i" + i, "anna/t", "v", Optional.empty()));
-            assertThat(voted.quorum()).isEqualTo(needed);
-            assertThat(voted.quorumReached()).isEqualTo(i == needed);
+            QuorumProto.Result.Voted voted = chain.register("anna/i" + i)
+                    .cast(QuorumCalls.vote("anna/i" + i, "anna/t", "v", Optional.empty()))
+                    .getVoted();
+            assertThat(voted.getQuorum()).isEqualTo(needed);
+            assertThat(voted.hasResult()).isEqualTo(i == needed);
         }
         assertThat(chain.decision("anna/t").orElseThrow().result()).contains("v");
     }

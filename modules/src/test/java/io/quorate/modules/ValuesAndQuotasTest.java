@@ -11,12 +11,9 @@ import io.quorate.chain.store.TableKeys;
 import io.quorate.modules.BuiltInQueries.ValueView;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.QuorumKind;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.values.KvOperation.DeleteValue;
-import io.quorate.modules.values.KvOperation.Expected;
-import io.quorate.modules.values.KvOperation.PutValue;
-import io.quorate.modules.values.KvResult;
+import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.TransactionResult;
@@ -32,15 +29,18 @@ class ValuesAndQuotasTest {
 
     @Test
     void onlyItsMemberWritesAndDeletesAKey() {
-        assertThat(chain.succeed(ANNA, put("anna/k", "1"))).isEqualTo(new KvResult.Put("anna/k", true));
-        assertThat(chain.succeed(ANNA, put("anna/k", "2"))).isEqualTo(new KvResult.Put("anna/k", false));
+        assertThat(chain.succeed(ANNA, put("anna/k", "1")))
+                .isEqualTo(KvProto.Result.newBuilder().setCreated("anna/k").build());
+        assertThat(chain.succeed(ANNA, put("anna/k", "2")))
+                .isEqualTo(KvProto.Result.newBuilder().setReplaced("anna/k").build());
         assertThat(chain.queries().value("anna/k"))
                 .contains(new ValueView("anna/k", Bytes.ofText("2"), ANNA, chain.height()));
 
         assertThat(chain.fail(BEN, put("anna/k", "3"))).isEqualTo(FailureCode.NOT_OWNER);
         assertThat(chain.fail(BEN, delete("anna/k"))).isEqualTo(FailureCode.NOT_OWNER);
 
-        assertThat(chain.succeed(ANNA, delete("anna/k"))).isEqualTo(new KvResult.Deleted("anna/k"));
+        assertThat(chain.succeed(ANNA, delete("anna/k")))
+                .isEqualTo(KvProto.Result.newBuilder().setDeleted("anna/k").build());
         assertThat(chain.queries().value("anna/k")).isEmpty();
         assertThat(chain.fail(BEN, put("anna/k", "4"))).isEqualTo(FailureCode.NOT_OWNER);
     }
@@ -77,22 +77,23 @@ class ValuesAndQuotasTest {
 
     @Test
     void aCompareAndSetNeedsTheValueItExpects() {
-        Expected absent = new Expected.Absent();
-        Expected one = new Expected.Present(Bytes.ofText("1"));
-        assertThat(chain.fail(ANNA, put("anna/k", "1", one))).isEqualTo(FailureCode.VALUE_MISMATCH);
-
-        chain.succeed(ANNA, put("anna/k", "1", absent));
-        assertThat(chain.fail(ANNA, put("anna/k", "2", absent))).isEqualTo(FailureCode.VALUE_MISMATCH);
-
-        chain.succeed(ANNA, put("anna/k", "2", one));
-        assertThat(chain.fail(ANNA, put("anna/k", "3", one))).isEqualTo(FailureCode.VALUE_MISMATCH);
-        assertThat(chain.fail(ANNA, new DeleteValue("anna/k", Optional.of(Bytes.ofText("1")))))
+        assertThat(chain.fail(ANNA, KvCalls.putIfEqual("anna/k", Bytes.ofText("1"), Bytes.ofText("1"))))
                 .isEqualTo(FailureCode.VALUE_MISMATCH);
-        assertThat(chain.fail(BEN, put("anna/k", "3", one)))
+
+        chain.succeed(ANNA, KvCalls.putIfAbsent("anna/k", Bytes.ofText("1")));
+        assertThat(chain.fail(ANNA, KvCalls.putIfAbsent("anna/k", Bytes.ofText("2"))))
+                .isEqualTo(FailureCode.VALUE_MISMATCH);
+
+        chain.succeed(ANNA, KvCalls.putIfEqual("anna/k", Bytes.ofText("2"), Bytes.ofText("1")));
+        assertThat(chain.fail(ANNA, KvCalls.putIfEqual("anna/k", Bytes.ofText("3"), Bytes.ofText("1"))))
+                .isEqualTo(FailureCode.VALUE_MISMATCH);
+        assertThat(chain.fail(ANNA, KvCalls.deleteIfEqual("anna/k", Bytes.ofText("1"))))
+                .isEqualTo(FailureCode.VALUE_MISMATCH);
+        assertThat(chain.fail(BEN, KvCalls.putIfEqual("anna/k", Bytes.ofText("3"), Bytes.ofText("1"))))
                 .as("the owner comes first")
                 .isEqualTo(FailureCode.NOT_OWNER);
 
-        chain.succeed(ANNA, new DeleteValue("anna/k", Optional.of(Bytes.ofText("2"))));
+        chain.succeed(ANNA, KvCalls.deleteIfEqual("anna/k", Bytes.ofText("2")));
         assertThat(chain.queries().value("anna/k")).isEmpty();
     }
 
@@ -102,7 +103,8 @@ class ValuesAndQuotasTest {
 
         assertThat(chain.queries().value("anna/k").orElseThrow().value().length())
                 .isZero();
-        assertThat(chain.fail(ANNA, put("anna/k", "1", new Expected.Absent()))).isEqualTo(FailureCode.VALUE_MISMATCH);
+        assertThat(chain.fail(ANNA, KvCalls.putIfAbsent("anna/k", Bytes.ofText("1"))))
+                .isEqualTo(FailureCode.VALUE_MISMATCH);
     }
 
     @Test
@@ -112,7 +114,7 @@ class ValuesAndQuotasTest {
                 chain.transaction(
                         ANNA,
                         put("anna/a", "1"),
-                        new OpenDecision("anna/t", DecisionRules.ofFirst(3)),
+                        QuorumCalls.open("anna/t", DecisionRules.ofFirst(3)),
                         delete("anna/missing"),
                         put("anna/b", "1")),
                 chain.transaction(ANNA, put("anna/after", "1")));
@@ -158,7 +160,7 @@ class ValuesAndQuotasTest {
 
         small.cast(vote("a", "one"));
         assertThat(small.refused(vote("a", "two"))).isEqualTo(FailureCode.TOO_MANY_OPEN_DECISIONS);
-        small.cast(new CastVote("anna/a", "anna/of one", "yes", Optional.of(1)));
+        small.cast(QuorumCalls.vote("anna/a", "anna/of one", "yes", Optional.of(1)));
         small.cast(vote("b", "one"));
         small.cast(vote("a", "two"));
 
@@ -192,25 +194,21 @@ class ValuesAndQuotasTest {
 
         small.register("anna/i");
         int left = 400 - (64 + "anna/i".length()) - (128 + "anna/topic".length());
-        assertThat(small.refused(new CastVote("anna/i", "anna/topic", "v".repeat(left + 1), Optional.empty())))
+        assertThat(small.refused(QuorumCalls.vote("anna/i", "anna/topic", "v".repeat(left + 1), Optional.empty())))
                 .isEqualTo(FailureCode.STATE_QUOTA_EXCEEDED);
-        small.cast(new CastVote("anna/i", "anna/topic", "v".repeat(left), Optional.empty()));
+        small.cast(QuorumCalls.vote("anna/i", "anna/topic", "v".repeat(left), Optional.empty()));
         assertThat(small.queries().usage("anna")).isEqualTo(new Usage(1, 0, 400));
     }
 
-    private static PutValue put(String key, String value) {
-        return new PutValue(key, Bytes.ofText(value), Optional.empty());
+    private static Operation put(String key, String value) {
+        return KvCalls.put(key, Bytes.ofText(value));
     }
 
-    private static PutValue put(String key, String value, Expected expected) {
-        return new PutValue(key, Bytes.ofText(value), Optional.of(expected));
+    private static Operation delete(String key) {
+        return KvCalls.delete(key);
     }
 
-    private static DeleteValue delete(String key) {
-        return new DeleteValue(key, Optional.empty());
-    }
-
-    private static CastVote vote(String instance, String topic) {
-        return new CastVote("anna/" + instance, "anna/" + topic, "yes", Optional.empty());
+    private static Operation vote(String instance, String topic) {
+        return QuorumCalls.vote("anna/" + instance, "anna/" + topic, "yes", Optional.empty());
     }
 }

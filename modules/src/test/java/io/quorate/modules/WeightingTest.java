@@ -17,9 +17,7 @@ import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumResult;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
@@ -54,7 +52,10 @@ class WeightingTest {
     }
 
     private static Status vote(BuiltInTestChain chain, String instance, String value) {
-        return ((QuorumResult.Voted) chain.cast(new CastVote(instance, "ben/t", value, Optional.empty()))).status();
+        return Status.valueOf(chain.cast(QuorumCalls.vote(instance, "ben/t", value, Optional.empty()))
+                .getVoted()
+                .getStatus()
+                .name());
     }
 
     private static DecisionView view(BuiltInTestChain chain) {
@@ -66,7 +67,7 @@ class WeightingTest {
         BuiltInTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision(
+                QuorumCalls.open(
                         "ben/t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
         assertThat(view(chain).electors())
@@ -83,7 +84,7 @@ class WeightingTest {
         BuiltInTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision(
+                QuorumCalls.open(
                         "ben/t",
                         rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
@@ -100,7 +101,7 @@ class WeightingTest {
         BuiltInTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision(
+                QuorumCalls.open(
                         "ben/t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
         vote(chain, "ben/i", "x");
@@ -115,7 +116,7 @@ class WeightingTest {
         BuiltInTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision(
+                QuorumCalls.open(
                         "ben/t",
                         rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
@@ -130,12 +131,12 @@ class WeightingTest {
     void oneHeavyVoteCanDecideOrBlockASupermajority() {
         BuiltInTestChain chain = chain(40, 20, 1);
         chain.succeed(
-                BEN, new OpenDecision("ben/t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i")));
+                BEN, QuorumCalls.open("ben/t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i")));
         assertThat(vote(chain, "alice/i", "x")).as("40 of 60 is two thirds").isEqualTo(Status.DECIDED);
 
         BuiltInTestChain other = chain(39, 20, 1);
         other.succeed(
-                BEN, new OpenDecision("ben/t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i")));
+                BEN, QuorumCalls.open("ben/t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i")));
         assertThat(vote(other, "alice/i", "x")).as("39 of 59 is not").isEqualTo(Status.OPEN);
         assertThat(vote(other, "bob/i", "y")).isEqualTo(Status.NO_CONSENSUS);
     }
@@ -146,7 +147,7 @@ class WeightingTest {
         BuiltInTestChain chain = chain(5, 2, 3);
         chain.succeed(
                 BEN,
-                new OpenDecision(
+                QuorumCalls.open(
                         "ben/t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
         vote(chain, "anna/i", "y");
@@ -161,7 +162,7 @@ class WeightingTest {
         BuiltInTestChain chain = chain(28, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision(
+                QuorumCalls.open(
                         "ben/t", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
 
         assertThat(vote(chain, "alice/i", "x")).as("28 of 56 is only half").isEqualTo(Status.OPEN);
@@ -177,7 +178,7 @@ class WeightingTest {
         BuiltInTestChain chain = chainWithWeightless();
 
         chain.succeed(
-                BEN, new OpenDecision("ben/t", rules(QuorumKind.MAJORITY, weighting, "alice/i", "ben/n1", "ben/n2")));
+                BEN, QuorumCalls.open("ben/t", rules(QuorumKind.MAJORITY, weighting, "alice/i", "ben/n1", "ben/n2")));
 
         assertThat(view(chain).electors())
                 .as("two instances of one member share no weight if it has none")
@@ -190,7 +191,7 @@ class WeightingTest {
         assertThat(chainWithWeightless()
                         .fail(
                                 BEN,
-                                new OpenDecision("ben/t", rules(QuorumKind.MAJORITY, weighting, "ben/n1", "ben/n2"))))
+                                QuorumCalls.open("ben/t", rules(QuorumKind.MAJORITY, weighting, "ben/n1", "ben/n2"))))
                 .isEqualTo(FailureCode.NO_WEIGHT);
     }
 
@@ -200,7 +201,7 @@ class WeightingTest {
         BuiltInTestChain chain = chainWithWeightless();
         chain.succeed(
                 BEN,
-                new OpenDecision("ben/t", rules(quorum, Weighting.STAKE, "alice/i", "ben/n1", "ben/n2", "ben/n3")));
+                QuorumCalls.open("ben/t", rules(quorum, Weighting.STAKE, "alice/i", "ben/n1", "ben/n2", "ben/n3")));
 
         for (String instance : List.of("ben/n1", "ben/n2", "ben/n3")) {
             assertThat(vote(chain, instance, "x")).isEqualTo(Status.OPEN);
@@ -217,7 +218,7 @@ class WeightingTest {
         BuiltInTestChain chain = chainWithWeightless();
         chain.succeed(
                 BEN,
-                new OpenDecision(
+                QuorumCalls.open(
                         "ben/t", rules(quorum, Weighting.STAKE, "alice/i", "bob/i", "ben/n1", "ben/n2", "ben/n3")));
 
         assertThat(vote(chain, "bob/i", "x")).isEqualTo(Status.OPEN);
@@ -239,7 +240,7 @@ class WeightingTest {
 
         assertThat(chain.fail(
                         BEN,
-                        new OpenDecision(
+                        QuorumCalls.open(
                                 "ben/t", rules(QuorumKind.MAJORITY, weighting, "alice/i", "bob/i", "alice/twin"))))
                 .isEqualTo(FailureCode.SHARED_WEIGHT);
     }
@@ -250,17 +251,17 @@ class WeightingTest {
     void weightsAreReadWhenTheDecisionOpens() {
         BuiltInTestChain chain = chain(1_000, 1_000, 1);
         chain.succeed(
-                BEN, new OpenDecision("ben/before", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i")));
+                BEN, QuorumCalls.open("ben/before", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i")));
         chain.succeed(
                 BEN,
-                new OpenDecision("ben/ready", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
+                QuorumCalls.open("ben/ready", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
 
         chain.submitEvidence(chain.equivocation("bob", new Epoch(1), 7));
         chain.succeed(
-                BEN, new OpenDecision("ben/after", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i")));
+                BEN, QuorumCalls.open("ben/after", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice/i", "bob/i")));
         chain.succeed(
                 BEN,
-                new OpenDecision("ben/jailed", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
+                QuorumCalls.open("ben/jailed", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
 
         assertThat(weights(chain, "ben/before")).containsExactly(1_000L, 1_000L);
         assertThat(weights(chain, "ben/ready")).containsExactly(1_000L, 1_000L);
@@ -278,7 +279,7 @@ class WeightingTest {
             chain.endEpoch();
         }
         chain.succeed(
-                BEN, new OpenDecision("ben/t", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
+                BEN, QuorumCalls.open("ben/t", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i", "bob/i")));
 
         assertThat(chain.accountOf("bob").score().reputation())
                 .as("b made no blocks")
@@ -294,19 +295,19 @@ class WeightingTest {
     void theEffectiveWeightIsConstantWithinAnEpoch() {
         BuiltInTestChain chain = chain(1_000, 1_000, 1);
         chain.approve(chain.propose(MemberChain.setStake("alice", 1_500)), "alice", "bob");
-        chain.succeed(BEN, new OpenDecision("ben/stake", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice/i")));
-        chain.succeed(BEN, new OpenDecision("ben/now", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "alice/i")));
+        chain.succeed(BEN, QuorumCalls.open("ben/stake", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice/i")));
+        chain.succeed(BEN, QuorumCalls.open("ben/now", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "alice/i")));
         chain.succeed(
                 BuiltInTestChain.operator("alice"),
                 MemberChain.rotation("alice", MemberChain.votes("alice"), MemberChain.votes("a2")));
         chain.succeed(
-                BEN, new OpenDecision("ben/rotating", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i")));
+                BEN, QuorumCalls.open("ben/rotating", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i")));
 
         assertThat(weights(chain, "ben/stake")).containsExactly(1_500L);
         assertThat(weights(chain, "ben/now")).containsExactly(1_000L);
         assertThat(weights(chain, "ben/rotating")).containsExactly(1_000L);
         chain.endEpoch();
-        chain.succeed(BEN, new OpenDecision("ben/later", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i")));
+        chain.succeed(BEN, QuorumCalls.open("ben/later", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice/i")));
         long weight = chain.set()
                 .get(chain.set().indexOf(MemberChain.votes("a2").publicKey()).orElseThrow())
                 .leaderWeight();
@@ -327,7 +328,7 @@ class WeightingTest {
         BuiltInTestChain chain = chain(huge, 2, (1L << 60) - 1);
         chain.succeed(
                 BEN,
-                new OpenDecision(
+                QuorumCalls.open(
                         "ben/t",
                         rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice/i", "bob/i", "anna/i", "ben/i")));
         long total = huge + 2 + (1L << 60);
@@ -349,7 +350,7 @@ class WeightingTest {
         chain.register(ids);
         assertThat(chain.fail(
                         BEN,
-                        new OpenDecision(
+                        QuorumCalls.open(
                                 "ben/t",
                                 new DecisionRules(
                                         new Electorate.Listed(ids),

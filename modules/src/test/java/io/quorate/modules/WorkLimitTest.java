@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.chain.ChainFailures;
 import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.Operation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumEvents;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.Transaction;
@@ -29,7 +28,7 @@ class WorkLimitTest {
             work += ((Execution) chain.tryBlock(step.time(), step.transactions())).work();
             chain.block(step.time(), step.transactions());
         }
-        assertThat(work).isEqualTo(16_190_776L);
+        assertThat(work).isEqualTo(16_106_184L);
     }
 
     @Test
@@ -39,8 +38,8 @@ class WorkLimitTest {
         Operation[] deciding = new Operation[Transaction.MAX_OPERATIONS];
         for (int i = 0; i < deciding.length; i++) {
             chain.cast(
-                    new CastVote("anna/a", "anna/t" + i, "x".repeat(QuorumOperation.MAX_VOTE_BYTES), Optional.empty()));
-            deciding[i] = new CastVote("anna/b", "anna/t" + i, "y", Optional.empty());
+                    QuorumCalls.vote("anna/a", "anna/t" + i, "x".repeat(QuorumCalls.MAX_VOTE_BYTES), Optional.empty()));
+            deciding[i] = QuorumCalls.vote("anna/b", "anna/t" + i, "y", Optional.empty());
         }
         List<Transaction> five =
                 Stream.generate(() -> chain.ofVoter(deciding)).limit(5).toList();

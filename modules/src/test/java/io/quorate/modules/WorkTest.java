@@ -4,6 +4,7 @@ import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
@@ -11,10 +12,8 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
-import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.MerkleState;
@@ -44,7 +43,7 @@ class WorkTest {
     private record Work(int leaves, int derived, int read) {}
 
     private Work work(Operation operation) {
-        PublicKey sender = operation instanceof OpenDecision
+        PublicKey sender = operation.call() instanceof QuorumProto.Call call && call.hasOpen()
                 ? ANNA
                 : chain.ofVoter(operation).sender();
         Work none = execute(sender, List.of(new byte[] {99}));
@@ -85,7 +84,7 @@ class WorkTest {
 
     @Test
     void aVoteInAListedElectorateReadsOneMoreEntry() {
-        chain.succeed(ANNA, new OpenDecision("anna/t", LISTED));
+        chain.succeed(ANNA, QuorumCalls.open("anna/t", LISTED));
 
         assertThat(work(vote("b", Optional.empty()))).isEqualTo(new Work(3, 0, 4));
     }
@@ -95,7 +94,7 @@ class WorkTest {
         BlockTime commits = new BlockTime(chain.time().millis() + 10_000);
         chain.succeed(
                 ANNA,
-                new OpenDecision(
+                QuorumCalls.open(
                         "anna/t",
                         new DecisionRules(
                                 new Electorate.Open(3),
@@ -103,26 +102,26 @@ class WorkTest {
                                 Weighting.EQUAL,
                                 new BallotRule.Secret(commits, new BlockTime(Long.MAX_VALUE)))));
         Bytes nonce = Bytes.of(new byte[32]);
-        CommitBallot commit = new CommitBallot(
-                "anna/a", "anna/t", Commitment.of(BuiltInTestChain.ID, "anna/t", "anna/a", "v", nonce));
+        Hash commitment = Commitment.of(BuiltInTestChain.ID, "anna/t", "anna/a", "v", nonce);
+        Operation commit = QuorumCalls.commit("anna/a", "anna/t", commitment);
         assertThat(work(commit)).isEqualTo(new Work(3, 0, 3));
 
-        chain.cast(commit, new CommitBallot("anna/b", "anna/t", commit.commitment()));
+        chain.cast(commit, QuorumCalls.commit("anna/b", "anna/t", commitment));
         chain.nextAt(commits);
         chain.block();
-        assertThat(work(new RevealBallot("anna/a", "anna/t", "v", nonce))).isEqualTo(new Work(3, 0, 3));
+        assertThat(work(QuorumCalls.reveal("anna/a", "anna/t", "v", nonce))).isEqualTo(new Work(3, 0, 3));
     }
 
     @Test
     void aListedElectorateWritesALeafForEachElector() {
         // The decision, its number, the usage and the totals; the list and four electors; the deadline and its index.
-        Work listed = work(new OpenDecision("anna/t", LISTED));
+        Work listed = work(QuorumCalls.open("anna/t", LISTED));
         assertThat(listed.leaves()).isEqualTo(11);
-        assertThat(work(new OpenDecision("anna/t", DecisionRules.ofFirst(3))).leaves())
+        assertThat(work(QuorumCalls.open("anna/t", DecisionRules.ofFirst(3))).leaves())
                 .isEqualTo(4);
     }
 
-    private static CastVote vote(String instance, Optional<Integer> total) {
-        return new CastVote(Poll.id(instance), "anna/t", "v", total);
+    private static Operation vote(String instance, Optional<Integer> total) {
+        return QuorumCalls.vote(Poll.id(instance), "anna/t", "v", total);
     }
 }

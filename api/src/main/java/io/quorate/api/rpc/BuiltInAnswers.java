@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.modules.decisions.Decision;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
@@ -195,6 +197,25 @@ public final class BuiltInAnswers {
             @Doc("height of the block with the vote") Optional<Height> height,
             @Doc("the transaction") Optional<TransactionId> txId,
             @Doc("why the vote was not cast") Optional<String> reason) {
+        /**
+         * The answer for a vote that was counted.
+         *
+         * @throws IllegalArgumentException if its status is not known
+         */
+        public static Voted of(QuorumProto.Result.Voted vote, Height height, TransactionId transaction) {
+            Decision.Status status = Decision.Status.valueOf(vote.getStatus().name());
+            boolean closedWithoutResult = status.isClosed() && status != Decision.Status.DECIDED;
+            return new Voted(
+                    true,
+                    vote.hasResult(),
+                    vote.hasResult() ? Optional.of(vote.getResult()) : Optional.empty(),
+                    closedWithoutResult ? Optional.of(status.name()) : Optional.empty(),
+                    vote.getVoteCount(),
+                    Optional.of(vote.getQuorum()),
+                    Optional.of(height),
+                    Optional.of(transaction),
+                    Optional.empty());
+        }
 
         public Voted withoutDecision() {
             return new Voted(voted, quorumReached, Optional.empty(), closed, voteCount, quorum, height, txId, reason);

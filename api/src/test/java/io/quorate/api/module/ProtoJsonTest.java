@@ -15,15 +15,14 @@ import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Result;
 import io.quorate.modules.BuiltInModules;
+import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.modules.values.KvResult;
 import io.quorate.protocol.types.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ProtoJsonTest {
@@ -33,7 +32,7 @@ class ProtoJsonTest {
 
     @Test
     void aCallHasProtobufsMappingWithBytesInHex() {
-        Message put = new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()).call();
+        Message put = KvCalls.put("k", Bytes.ofText("v")).call();
         JsonNode json = read("{'put':{'key':'k','value':'76'}}");
 
         assertThat(ProtoJson.of(put)).isEqualTo(json);
@@ -62,7 +61,14 @@ class ProtoJsonTest {
 
     @Test
     void aResultIsDecodedWithTheSchemaOfItsModule() {
-        assertThat(ProtoJson.ofResult(BuiltInModules.SCHEMAS, new KvResult.Put("k", false).encode()))
+        assertThat(ProtoJson.ofResult(
+                        BuiltInModules.SCHEMAS,
+                        Result.of(
+                                        KvModule.NAME,
+                                        KvProto.Result.newBuilder()
+                                                .setReplaced("k")
+                                                .build())
+                                .encode()))
                 .isEqualTo(read("{'replaced':'k'}"));
     }
 

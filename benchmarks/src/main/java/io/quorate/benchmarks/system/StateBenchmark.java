@@ -10,8 +10,8 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.quorum.QuorumModule;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
-import io.quorate.modules.values.KvOperation;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.port.Application;
@@ -214,7 +214,7 @@ public final class StateBenchmark implements Runnable {
         private Transaction transaction(BlockTime time, int operations) {
             List<byte[]> encoded = new ArrayList<>();
             for (int i = 0; i < operations; i++) {
-                encoded.add(new KvOperation.PutValue("alice/key-" + keys++, Bytes.of(new byte[32]), Optional.empty())
+                encoded.add(KvCalls.put("alice/key-" + keys++, Bytes.of(new byte[32]))
                         .encode());
             }
             return new Transaction.Draft(

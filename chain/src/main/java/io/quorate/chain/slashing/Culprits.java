@@ -1,7 +1,5 @@
 package io.quorate.chain.slashing;
 
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,18 +21,5 @@ public record Culprits(List<ValidatorIndex> members) {
         List<ValidatorIndex> more = new ArrayList<>(members);
         more.addAll(unslashed);
         return new Culprits(more);
-    }
-
-    byte[] toBytes() {
-        RecordWriter out = new RecordWriter().integer(members.size());
-        members.forEach(member -> out.integer(member.number()));
-        return out.toBytes();
-    }
-
-    static Culprits fromBytes(byte[] bytes) {
-        RecordReader in = new RecordReader(bytes);
-        List<ValidatorIndex> members = in.list(() -> new ValidatorIndex(in.integer()));
-        in.end();
-        return new Culprits(members);
     }
 }

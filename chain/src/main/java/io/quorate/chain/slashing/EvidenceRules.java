@@ -159,7 +159,11 @@ public final class EvidenceRules {
                     unslashed.forEach(each -> slash(each, Reason.COLLUSION, ALL));
                 }
             }
-            return new Slashed(slashes);
+            return Result.of(
+                    SubmitEvidence.MODULE,
+                    StakingProto.Slashed.newBuilder()
+                            .addAllSlashes(slashes.stream().map(Slash::toProto).toList())
+                            .build());
         }
 
         /** A share of the validator's power in the epoch of the fault. Rounded up, so no fault is free. */

@@ -85,7 +85,12 @@ public record Slash(
                 .build();
     }
 
-    static Slash of(StakingProto.Slash slash) {
+    /**
+     * Converts a penalty of a transaction's result.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static Slash of(StakingProto.Slash slash) {
         return new Slash(
                 PublicKey.of(slash.getAccount().toByteArray()),
                 PublicKey.of(slash.getConsensusKey().toByteArray()),

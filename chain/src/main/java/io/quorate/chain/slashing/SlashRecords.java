@@ -1,8 +1,8 @@
 package io.quorate.chain.slashing;
 
+import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
@@ -18,7 +18,8 @@ public final class SlashRecords {
     private SlashRecords() {}
 
     public static long count(ReadableState state) {
-        return state.get(COUNT).map(bytes -> new RecordReader(bytes).number()).orElse(0L);
+        return Records.getOrDefault(state, COUNT, RecordsProto.Range.getDefaultInstance())
+                .getNext();
     }
 
     public static Optional<Slash> at(ReadableState state, long number) {
@@ -28,7 +29,7 @@ public final class SlashRecords {
     public static void add(Overlay overlay, Slash slash) {
         long number = count(overlay);
         overlay.put(keyOf(number), slash.toBytes());
-        overlay.put(COUNT, new RecordWriter().number(number + 1).toBytes());
+        Records.put(overlay, COUNT, RecordsProto.Range.newBuilder().setNext(number + 1));
     }
 
     /** The validators punished for an invalid proposal in an epoch. */
@@ -67,15 +68,19 @@ public final class SlashRecords {
     }
 
     private static Culprits culprits(ReadableState state, Space fault, Epoch epoch) {
-        return state.get(fault.numbered(epoch.number()))
-                .map(Culprits::fromBytes)
-                .orElse(Culprits.NONE);
+        RecordsProto.Culprits stored =
+                Records.getOrDefault(state, fault.numbered(epoch.number()), RecordsProto.Culprits.getDefaultInstance());
+        return new Culprits(
+                stored.getValidatorsList().stream().map(ValidatorIndex::new).toList());
     }
 
     private static void add(Overlay overlay, Space fault, Epoch epoch, List<ValidatorIndex> offenders) {
-        overlay.put(
-                fault.numbered(epoch.number()),
-                culprits(overlay, fault, epoch).with(offenders).toBytes());
+        RecordsProto.Culprits.Builder stored = RecordsProto.Culprits.newBuilder();
+        culprits(overlay, fault, epoch)
+                .with(offenders)
+                .members()
+                .forEach(member -> stored.addValidators(member.number()));
+        Records.put(overlay, fault.numbered(epoch.number()), stored);
     }
 
     private static StateKey keyOf(long number) {

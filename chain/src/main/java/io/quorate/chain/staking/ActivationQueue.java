@@ -1,8 +1,9 @@
 package io.quorate.chain.staking;
 
+import io.quorate.chain.members.Members;
+import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
@@ -34,10 +35,8 @@ public record ActivationQueue(long first, long next) {
     public record Entry(PublicKey account, Purpose purpose) {}
 
     public static ActivationQueue of(ReadableState state) {
-        return state.get(BOUNDS)
-                .map(RecordReader::new)
-                .map(in -> new ActivationQueue(in.number(), in.number()))
-                .orElse(new ActivationQueue(0, 0));
+        RecordsProto.Range stored = Records.getOrDefault(state, BOUNDS, RecordsProto.Range.getDefaultInstance());
+        return new ActivationQueue(stored.getFirst(), stored.getNext());
     }
 
     /** Whether further requests to enter the set are refused. */
@@ -48,18 +47,20 @@ public record ActivationQueue(long first, long next) {
     /** Appends an entry and returns its number. */
     public static long enqueue(Overlay overlay, PublicKey account, Purpose purpose) {
         ActivationQueue queue = of(overlay);
-        overlay.put(
+        Records.put(
+                overlay,
                 keyOf(queue.next),
-                new RecordWriter().flag(purpose == Purpose.POWER).key(account).toBytes());
+                RecordsProto.Activation.newBuilder()
+                        .setAccount(Members.bytes(account))
+                        .setPower(purpose == Purpose.POWER));
         new ActivationQueue(queue.first, queue.next + 1).store(overlay);
         return queue.next;
     }
 
     public static Optional<Entry> at(ReadableState state, long number) {
-        return state.get(keyOf(number)).map(RecordReader::new).map(in -> {
-            Purpose purpose = in.flag() ? Purpose.POWER : Purpose.MEMBERSHIP;
-            return new Entry(in.key(), purpose);
-        });
+        return Records.find(state, keyOf(number), RecordsProto.Activation.getDefaultInstance())
+                .map(stored -> new Entry(
+                        Members.key(stored.getAccount()), stored.getPower() ? Purpose.POWER : Purpose.MEMBERSHIP));
     }
 
     public static void remove(Overlay overlay, long number) {
@@ -79,7 +80,8 @@ public record ActivationQueue(long first, long next) {
     }
 
     private void store(Overlay overlay) {
-        overlay.put(BOUNDS, new RecordWriter().number(first).number(next).toBytes());
+        Records.put(
+                overlay, BOUNDS, RecordsProto.Range.newBuilder().setFirst(first).setNext(next));
     }
 
     private static StateKey keyOf(long number) {

@@ -1,10 +1,11 @@
 package io.quorate.chain.staking;
 
-import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.ChainId;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * The statements that a consensus key signs when a validator joins or rotates its key. They contain the account and the
@@ -25,23 +26,21 @@ public final class KeyProofs {
 
     /** The statement that a consensus key signs to serve an account. */
     public static byte[] join(ChainId chain, PublicKey account, PublicKey consensusKey) {
-        return begin(JOIN, chain).key(account.address()).key(consensusKey).toBytes();
+        return statement(JOIN, chain, List.of(account.address(), consensusKey));
     }
 
     /** The statement that the old and the new key sign to replace the old one. */
     public static byte[] rotation(ChainId chain, PublicKey account, PublicKey oldKey, PublicKey newKey) {
-        return begin(ROTATE, chain)
-                .key(account.address())
-                .key(oldKey)
-                .key(newKey)
-                .toBytes();
+        return statement(ROTATE, chain, List.of(account.address(), oldKey, newKey));
     }
 
-    private static RecordWriter begin(byte[] tag, ChainId chain) {
-        RecordWriter out = new RecordWriter(tag.length + Hash.SIZE + 128);
-        for (byte octet : tag) {
-            out.octet(octet);
-        }
-        return out.hash(chain.hash());
+    private static byte[] statement(byte[] tag, ChainId chain, List<PublicKey> keys) {
+        int keyBytes =
+                keys.stream().mapToInt(key -> Integer.BYTES + key.length()).sum();
+        ByteBuffer out = ByteBuffer.allocate(tag.length + Hash.SIZE + keyBytes)
+                .put(tag)
+                .put(chain.hash().toBytes());
+        keys.forEach(key -> out.putInt(key.length()).put(key.toBytes()));
+        return out.array();
     }
 }

@@ -1,8 +1,10 @@
 package io.quorate.chain.staking;
 
+import io.quorate.chain.members.Members;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.ReadableState;
@@ -43,29 +45,10 @@ public record PastSets(Epoch oldest, Epoch current) {
 
     private static final StateKey BOUNDS = Space.EPOCH_BOUNDS.key();
 
-    /**
-     * The record of an epoch.
-     *
-     * @param members the epoch under which the record of the members is stored
-     * @param end the time of its last block, if it has ended
-     */
-    private record Span(Epoch members, Optional<BlockTime> end) {
-        byte[] toBytes() {
-            RecordWriter out = new RecordWriter().number(members.number());
-            return out.optional(end, time -> out.number(time.millis())).toBytes();
-        }
-
-        static Span fromBytes(byte[] bytes) {
-            RecordReader in = new RecordReader(bytes);
-            return new Span(new Epoch(in.number()), in.optional(() -> new BlockTime(in.number())));
-        }
-    }
-
     /** The range of kept epochs. The first epoch must have begun. */
     public static PastSets of(ReadableState state) {
-        return state.get(BOUNDS)
-                .map(RecordReader::new)
-                .map(in -> new PastSets(new Epoch(in.number()), new Epoch(in.number())))
+        return Records.find(state, BOUNDS, RecordsProto.Range.getDefaultInstance())
+                .map(kept -> new PastSets(new Epoch(kept.getFirst()), new Epoch(kept.getNext() - 1)))
                 .orElseThrow(() -> new IllegalStateException("the state has no epoch record"));
     }
 
@@ -80,7 +63,7 @@ public record PastSets(Epoch oldest, Epoch current) {
 
     public static void first(Overlay overlay, Epoch epoch, ValidatorSet set) {
         overlay.put(membersKey(epoch), members(set));
-        overlay.put(spanKey(epoch), new Span(epoch, Optional.empty()).toBytes());
+        Records.put(overlay, spanKey(epoch), RecordsProto.Epoch.newBuilder().setMembers(epoch.number()));
         new PastSets(epoch, epoch).store(overlay);
     }
 
@@ -90,23 +73,26 @@ public record PastSets(Epoch oldest, Epoch current) {
         return of(state).current.equals(epoch)
                 && (first
                         || span(state, new Epoch(epoch.number() - 1))
-                                .flatMap(Span::end)
-                                .equals(Optional.of(start)));
+                                .filter(span -> span.hasEnd() && span.getEnd() == start.millis())
+                                .isPresent());
     }
 
     /** Ends the current epoch and starts the next one with its validator set. */
     public static void next(Overlay overlay, BlockTime end, ValidatorSet set) {
         PastSets now = of(overlay);
-        Span ending = span(overlay, now.current).orElseThrow();
-        overlay.put(spanKey(now.current), new Span(ending.members, Optional.of(end)).toBytes());
+        RecordsProto.Epoch ending = span(overlay, now.current).orElseThrow();
+        Records.put(overlay, spanKey(now.current), ending.toBuilder().setEnd(end.millis()));
         Epoch next = now.current.next();
         byte[] members = members(set);
-        boolean same =
-                Arrays.equals(members, overlay.get(membersKey(ending.members)).orElseThrow());
+        boolean same = Arrays.equals(
+                members, overlay.get(membersKey(new Epoch(ending.getMembers()))).orElseThrow());
         if (!same) {
             overlay.put(membersKey(next), members);
         }
-        overlay.put(spanKey(next), new Span(same ? ending.members : next, Optional.empty()).toBytes());
+        Records.put(
+                overlay,
+                spanKey(next),
+                RecordsProto.Epoch.newBuilder().setMembers(same ? ending.getMembers() : next.number()));
         new PastSets(now.oldest, next).store(overlay);
     }
 
@@ -119,13 +105,14 @@ public record PastSets(Epoch oldest, Epoch current) {
         PastSets kept = of(state);
         return span(state, epoch)
                 .filter(span -> !kept.isExpired(span, epoch, now))
-                .map(span -> set(state.get(membersKey(span.members)).orElseThrow()));
+                .map(span ->
+                        set(state.get(membersKey(new Epoch(span.getMembers()))).orElseThrow()));
     }
 
     // validators.md, Faults: 24 h of block time and two epochs, both passed
-    private boolean isExpired(Span span, Epoch epoch, BlockTime now) {
-        return span.end.isPresent()
-                && now.isAfter(span.end.get().plus(WINDOW))
+    private boolean isExpired(RecordsProto.Epoch span, Epoch epoch, BlockTime now) {
+        return span.hasEnd()
+                && now.isAfter(new BlockTime(span.getEnd()).plus(WINDOW))
                 && current.number() - epoch.number() > WINDOW_EPOCHS;
     }
 
@@ -135,14 +122,14 @@ public record PastSets(Epoch oldest, Epoch current) {
         Epoch oldest = kept.oldest;
         List<Epoch> pruned = new ArrayList<>();
         while (pruned.size() < MAX_REMOVED_PER_BLOCK) {
-            Span span = span(overlay, oldest).orElseThrow();
+            RecordsProto.Epoch span = span(overlay, oldest).orElseThrow();
             if (!kept.isExpired(span, oldest, now)) {
                 break;
             }
             Epoch next = oldest.next();
             overlay.delete(spanKey(oldest));
-            if (!span(overlay, next).orElseThrow().members.equals(span.members)) {
-                overlay.delete(membersKey(span.members));
+            if (span(overlay, next).orElseThrow().getMembers() != span.getMembers()) {
+                overlay.delete(membersKey(new Epoch(span.getMembers())));
             }
             pruned.add(oldest);
             oldest = next;
@@ -154,29 +141,33 @@ public record PastSets(Epoch oldest, Epoch current) {
     }
 
     private void store(Overlay overlay) {
-        overlay.put(
+        Records.put(
+                overlay,
                 BOUNDS,
-                new RecordWriter()
-                        .number(oldest.number())
-                        .number(current.number())
-                        .toBytes());
+                RecordsProto.Range.newBuilder()
+                        .setFirst(oldest.number())
+                        .setNext(current.next().number()));
     }
 
     private static byte[] members(ValidatorSet set) {
-        RecordWriter out = new RecordWriter(64 * set.size()).integer(set.size());
+        RecordsProto.EpochMembers.Builder out = RecordsProto.EpochMembers.newBuilder();
         for (Validator validator : set.validators()) {
-            out.key(validator.key()).number(validator.power().units());
+            out.addValidatorsBuilder()
+                    .setKey(Members.bytes(validator.key()))
+                    .setPower(validator.power().units());
         }
-        return out.toBytes();
+        return Encoding.encode(out.build());
     }
 
     private static ValidatorSet set(byte[] bytes) {
-        RecordReader in = new RecordReader(bytes);
-        return ValidatorSet.of(in.list(() -> new Validator(in.key(), new VotingPower(in.number()))));
+        return ValidatorSet.of(
+                Encoding.decode(RecordsProto.EpochMembers.getDefaultInstance(), bytes).getValidatorsList().stream()
+                        .map(each -> new Validator(Members.key(each.getKey()), new VotingPower(each.getPower())))
+                        .toList());
     }
 
-    private static Optional<Span> span(ReadableState state, Epoch epoch) {
-        return state.get(spanKey(epoch)).map(Span::fromBytes);
+    private static Optional<RecordsProto.Epoch> span(ReadableState state, Epoch epoch) {
+        return Records.find(state, spanKey(epoch), RecordsProto.Epoch.getDefaultInstance());
     }
 
     private static StateKey spanKey(Epoch epoch) {

@@ -1,8 +1,8 @@
 package io.quorate.chain.staking;
 
+import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
@@ -17,21 +17,19 @@ public final class Production {
     private Production() {}
 
     public static void count(Overlay overlay, Epoch epoch, ValidatorIndex proposer) {
-        overlay.put(
+        Records.put(
+                overlay,
                 keyOf(proposer),
-                new RecordWriter()
-                        .number(epoch.number())
-                        .number(of(overlay, epoch, proposer) + 1)
-                        .toBytes());
+                RecordsProto.Production.newBuilder()
+                        .setEpoch(epoch.number())
+                        .setBlocks(of(overlay, epoch, proposer) + 1));
     }
 
     /** Number of blocks that a validator has proposed in an epoch so far. */
     public static long of(ReadableState state, Epoch epoch, ValidatorIndex proposer) {
-        return state.get(keyOf(proposer))
-                .map(RecordReader::new)
-                .filter(in -> in.number() == epoch.number())
-                .map(RecordReader::number)
-                .orElse(0L);
+        RecordsProto.Production stored =
+                Records.getOrDefault(state, keyOf(proposer), RecordsProto.Production.getDefaultInstance());
+        return stored.getEpoch() == epoch.number() ? stored.getBlocks() : 0;
     }
 
     private static StateKey keyOf(ValidatorIndex proposer) {

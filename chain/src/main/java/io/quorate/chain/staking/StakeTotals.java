@@ -1,8 +1,8 @@
 package io.quorate.chain.staking;
 
+import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
@@ -19,11 +19,13 @@ import java.util.Optional;
  * @param accounts number of accounts that have or had stake
  */
 public record StakeTotals(VotingPower stake, long accounts) {
-    private static final int FORMAT = 1;
+
     private static final StateKey KEY = Space.STAKE_TOTALS.key();
 
     public static StakeTotals of(ReadableState state) {
-        return state.get(KEY).map(StakeTotals::fromBytes).orElse(new StakeTotals(VotingPower.NONE, 0));
+        RecordsProto.StakeTotals stored =
+                Records.getOrDefault(state, KEY, RecordsProto.StakeTotals.getDefaultInstance());
+        return new StakeTotals(new VotingPower(stored.getStake()), stored.getAccounts());
     }
 
     public static void open(Overlay overlay, ValidatorAccount account) {
@@ -51,17 +53,10 @@ public record StakeTotals(VotingPower stake, long accounts) {
     }
 
     private void store(Overlay overlay) {
-        overlay.put(
+        Records.put(
+                overlay,
                 KEY,
-                new RecordWriter()
-                        .octet(FORMAT)
-                        .number(stake.units())
-                        .number(accounts)
-                        .toBytes());
-    }
-
-    private static StakeTotals fromBytes(byte[] bytes) {
-        return RecordReader.read(bytes, FORMAT, in -> new StakeTotals(new VotingPower(in.number()), in.number()));
+                RecordsProto.StakeTotals.newBuilder().setStake(stake.units()).setAccounts(accounts));
     }
 
     private static StateKey orderKey(long number) {

@@ -9,11 +9,10 @@ import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.proto.StakingProto;
-import io.quorate.chain.staking.StakingOperation.Join;
-import io.quorate.chain.staking.StakingOperation.RotateKey;
 import io.quorate.chain.staking.ValidatorAccount.Keys;
 import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
@@ -29,7 +28,7 @@ public final class StakingRules {
 
     public static ModuleSchema<?, ?, ?, ?> schema() {
         return ModuleSchema.of(
-                        StakingOperation.MODULE,
+                        StakingCalls.MODULE,
                         1,
                         Empty.getDefaultInstance(),
                         StakingProto.Call.getDefaultInstance(),
@@ -65,15 +64,14 @@ public final class StakingRules {
      *
      * @throws RejectedException with one of {@link StakingFailures}
      */
-    public static Result execute(StakingContext context, StakingOperation operation) {
-        if (operation instanceof Join join) {
-            return join(context, join);
-        } else if (operation instanceof RotateKey rotate) {
-            return rotate(context, rotate);
-        }
-        return operation instanceof StakingOperation.Leave
-                ? leave(context, member(context, Role.OWNER))
-                : unjail(context);
+    public static Result execute(StakingContext context, StakingProto.Call call) {
+        return switch (call.getKindCase()) {
+            case JOIN -> join(context, call.getJoin());
+            case ROTATE_KEY -> rotate(context, call.getRotateKey());
+            case LEAVE -> leave(context, member(context, Role.OWNER));
+            case UNJAIL -> unjail(context);
+            case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
+        };
     }
 
     /** The sender's member. The sender must have this role. */
@@ -89,7 +87,7 @@ public final class StakingRules {
         return Members.key(member(context, Role.OPERATOR).getAccount());
     }
 
-    private static Result join(StakingContext context, Join join) {
+    private static Result join(StakingContext context, StakingProto.Join join) {
         ValidatorAccount account = ValidatorAccount.find(context.state(), operatorsAccount(context))
                 .orElseThrow(() -> StakingFailures.NO_STAKE_ACCOUNT.reject());
         switch (account.status()) {
@@ -100,7 +98,7 @@ public final class StakingRules {
             case OUT -> checkMayEnter(context, account);
         }
         // validators.md, Change: a key serves one validator, ever
-        PublicKey key = join.consensusKey();
+        PublicKey key = Members.key(join.getConsensusKey());
         Optional<PublicKey> owner = ConsensusKeys.owner(context.state(), key);
         if (owner.filter(other -> !other.equals(account.account())).isPresent()) {
             throw StakingFailures.KEY_TAKEN.reject();
@@ -111,7 +109,7 @@ public final class StakingRules {
             throw StakingFailures.INVALID_KEY.reject();
         }
         byte[] statement = KeyProofs.join(context.rules().chain(), account.account(), key);
-        if (!votes.verify(key, statement, join.proof())) {
+        if (!votes.verify(key, statement, Signature.of(join.getProof().toByteArray()))) {
             throw StakingFailures.INVALID_JOIN_PROOF.reject();
         }
         ConsensusKeys.bind(context.state(), key, account.account());
@@ -147,7 +145,7 @@ public final class StakingRules {
         return enqueue(context, account, ValidatorStatus.UNJAILING);
     }
 
-    private static Result rotate(StakingContext context, RotateKey rotate) {
+    private static Result rotate(StakingContext context, StakingProto.RotateKey rotate) {
         ValidatorAccount account = validator(context, operatorsAccount(context));
         if (account.status().isPermanent()) {
             throw tombstoned();
@@ -156,7 +154,7 @@ public final class StakingRules {
         if (keys.next().isPresent()) {
             throw StakingFailures.ROTATION_PENDING.reject();
         }
-        PublicKey key = rotate.newKey();
+        PublicKey key = Members.key(rotate.getNewKey());
         if (ConsensusKeys.owner(context.state(), key).isPresent()) {
             throw StakingFailures.NEW_KEY_TAKEN.reject();
         }
@@ -166,13 +164,20 @@ public final class StakingRules {
             throw StakingFailures.INVALID_NEW_KEY.reject();
         }
         byte[] statement = KeyProofs.rotation(context.rules().chain(), account.account(), keys.current(), key);
-        if (!votes.verify(keys.current(), statement, rotate.byOld()) || !votes.verify(key, statement, rotate.byNew())) {
+        if (!votes.verify(
+                        keys.current(),
+                        statement,
+                        Signature.of(rotate.getOldKeySignature().toByteArray()))
+                || !votes.verify(
+                        key, statement, Signature.of(rotate.getNewKeySignature().toByteArray()))) {
             throw StakingFailures.INVALID_ROTATION_PROOF.reject();
         }
         ConsensusKeys.bind(context.state(), key, account.account());
         // validators.md, Change: with the next set, so rotation is never equivocation
         account.with(new Keys(keys.current(), Optional.of(key))).store(context.state());
-        return new StakingResult.Rotating(key);
+        return Result.of(
+                StakingCalls.MODULE,
+                StakingProto.Result.newBuilder().setNextKey(rotate.getNewKey()).build());
     }
 
     /** An account that must be or have been a validator's. */
@@ -185,7 +190,9 @@ public final class StakingRules {
     private static Result enqueue(StakingContext context, ValidatorAccount account, ValidatorStatus status) {
         long position = ActivationQueue.enqueue(context.state(), account.account(), ActivationQueue.Purpose.MEMBERSHIP);
         account.waiting(status, position).store(context.state());
-        return new StakingResult.Queued(position);
+        return Result.of(
+                StakingCalls.MODULE,
+                StakingProto.Result.newBuilder().setQueuePosition(position).build());
     }
 
     private static void checkMayEnter(StakingContext context, ValidatorAccount account) {

@@ -1,8 +1,9 @@
 package io.quorate.chain.staking;
 
+import io.quorate.chain.members.Members;
+import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
@@ -34,7 +35,6 @@ public record ValidatorAccount(
         Epoch jailed,
         Optional<Long> membershipEntry,
         Optional<Long> powerEntry) {
-    private static final int FORMAT = 1;
 
     /**
      * The consensus keys of a validator.
@@ -68,7 +68,8 @@ public record ValidatorAccount(
     }
 
     public static Optional<ValidatorAccount> find(ReadableState state, PublicKey account) {
-        return state.get(keyOf(account)).map(bytes -> fromBytes(account, bytes));
+        return Records.find(state, keyOf(account), RecordsProto.ValidatorAccount.getDefaultInstance())
+                .map(stored -> of(account, stored));
     }
 
     /** The account of a key, which must exist. */
@@ -138,36 +139,36 @@ public record ValidatorAccount(
     }
 
     public void store(Overlay overlay) {
-        overlay.put(keyOf(account), toBytes());
+        RecordsProto.ValidatorAccount.Builder stored = RecordsProto.ValidatorAccount.newBuilder()
+                .setName(name)
+                .setStake(stake.units())
+                .setReputation(score.reputation())
+                .setAge(score.age())
+                .setStatus(RecordsProto.ValidatorAccount.Status.valueOf(status.name()))
+                .setJailed(jailed.number());
+        if (keys.isPresent()) {
+            stored.setConsensusKey(Members.bytes(keys.get().current()));
+            keys.get().next().map(Members::bytes).ifPresent(stored::setNextKey);
+        }
+        membershipEntry.ifPresent(stored::setMembershipEntry);
+        powerEntry.ifPresent(stored::setPowerEntry);
+        Records.put(overlay, keyOf(account), stored);
     }
 
-    /** The stored form. The state root commits to it. */
-    public byte[] toBytes() {
-        RecordWriter out = new RecordWriter().octet(FORMAT).text(name);
-        out.optional(keys, pair -> out.key(pair.current()).optional(pair.next(), out::key))
-                .number(stake.units())
-                .integer(score.reputation())
-                .integer(score.age())
-                .octet(status.code())
-                .number(jailed.number())
-                .optional(membershipEntry, out::number)
-                .optional(powerEntry, out::number);
-        return out.toBytes();
-    }
-
-    private static ValidatorAccount fromBytes(PublicKey account, byte[] bytes) {
-        return RecordReader.read(
-                bytes,
-                FORMAT,
-                in -> new ValidatorAccount(
-                        account,
-                        in.text(),
-                        in.optional(() -> new Keys(in.key(), in.optional(in::key))),
-                        new VotingPower(in.number()),
-                        new ValidatorScore(in.integer(), in.integer()),
-                        in.coded("validator's status", ValidatorStatus.values(), ValidatorStatus::code),
-                        new Epoch(in.number()),
-                        in.optional(in::number),
-                        in.optional(in::number)));
+    private static ValidatorAccount of(PublicKey account, RecordsProto.ValidatorAccount stored) {
+        Optional<PublicKey> next =
+                stored.hasNextKey() ? Optional.of(Members.key(stored.getNextKey())) : Optional.empty();
+        return new ValidatorAccount(
+                account,
+                stored.getName(),
+                stored.hasConsensusKey()
+                        ? Optional.of(new Keys(Members.key(stored.getConsensusKey()), next))
+                        : Optional.empty(),
+                new VotingPower(stored.getStake()),
+                new ValidatorScore(stored.getReputation(), stored.getAge()),
+                ValidatorStatus.valueOf(stored.getStatus().name()),
+                new Epoch(stored.getJailed()),
+                stored.hasMembershipEntry() ? Optional.of(stored.getMembershipEntry()) : Optional.empty(),
+                stored.hasPowerEntry() ? Optional.of(stored.getPowerEntry()) : Optional.empty());
     }
 }

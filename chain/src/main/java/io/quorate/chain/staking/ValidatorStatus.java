@@ -2,34 +2,24 @@ package io.quorate.chain.staking;
 
 import java.util.Locale;
 
-/** The status of an account with stake. The codes are stored and never change. */
+/** The status of an account with stake. Each has the same name in {@code records.proto}. */
 public enum ValidatorStatus {
     /** Not in the validator set and free to join: never joined, or left. */
-    OUT(0),
+    OUT,
     /** Waits in the queue to join the set. */
-    JOINING(1),
+    JOINING,
     /** In the set. */
-    ACTIVE(2),
+    ACTIVE,
     /** In the set, waits in the queue to leave it. */
-    LEAVING(3),
+    LEAVING,
     /** Jailed: removed from the set at the end of the epoch, until it unjails. */
-    JAILED(4),
+    JAILED,
     /** Was jailed, waits in the queue to return to the set. */
-    UNJAILING(5),
+    UNJAILING,
     /** Jailed permanently, because the validator signed conflicting messages. */
-    TOMBSTONED(6),
+    TOMBSTONED,
     /** Removed permanently, because a proposal expelled its member. */
-    EXPELLED(7);
-
-    private final int code;
-
-    ValidatorStatus(int code) {
-        this.code = code;
-    }
-
-    int code() {
-        return code;
-    }
+    EXPELLED;
 
     /** Whether the account is excluded from the next set by a jailing or an expulsion. */
     public boolean isJailed() {

@@ -2,7 +2,7 @@
  * Stake and the validator set. See validators.md.
  *
  * <pre>
- *   StakingOperation, StakingResult, StakingRules, MemberStake   the calls and their rules
+ *   StakingCalls, StakingRules, MemberStake                      the calls and their rules
  *   ValidatorAccount, ConsensusKeys, StakeTotals                 accounts, the owners of consensus keys, stake
  *   ActivationQueue, Production, EpochEnd                        pending changes, blocks per proposer, the next set
  *   PastSets                                                     the validator sets of the evidence window

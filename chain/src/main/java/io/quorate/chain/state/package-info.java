@@ -10,7 +10,7 @@
  *
  * <p>This package has no mutable storage: it reads through {@code ReadableState} and returns changes in an {@link
  * io.quorate.chain.state.Overlay}. The root depends only on the set of proven entries, not on the order or the batches
- * of the changes. May depend on {@code work}, protocol's port, tree and types, and crypto.
+ * of the changes. May depend on {@code work}, {@code module}, protocol's port, tree and types, and crypto.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.chain.state;

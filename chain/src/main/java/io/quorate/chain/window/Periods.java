@@ -1,12 +1,14 @@
 package io.quorate.chain.window;
 
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
 import io.quorate.chain.state.Space;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +35,8 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
      */
     public static final Duration RETENTION = Duration.ofMinutes(10);
 
-    private static final int FORMAT = 1;
-    private static final int PERIOD_BYTES = 2 * Long.BYTES + Hash.SIZE;
+    private static final StrictReader<RecordsProto.Periods> READER =
+            StrictReader.of(RecordsProto.Periods.getDefaultInstance());
 
     /**
      * A closed period.
@@ -171,23 +173,33 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
 
     /** The stored form. The state root commits to it. */
     public byte[] toBytes() {
-        RecordWriter out = new RecordWriter(32 + closed.size() * PERIOD_BYTES)
-                .octet(FORMAT)
-                .number(since.millis())
-                .number(first)
-                .integer(closed.size());
-        closed.forEach(period ->
-                out.number(period.end().millis()).number(period.next()).hash(period.root()));
-        return out.toBytes();
+        RecordsProto.Periods.Builder stored =
+                RecordsProto.Periods.newBuilder().setSince(since.millis()).setFirst(first);
+        for (Period period : closed) {
+            stored.addClosedBuilder()
+                    .setEnd(period.end().millis())
+                    .setNext(period.next())
+                    .setRoot(ByteString.copyFrom(period.root().toBytes()));
+        }
+        return Encoding.encode(stored.build());
     }
 
+    /**
+     * Reads the stored form, which may come from a receipt.
+     *
+     * @throws IllegalArgumentException if it is malformed, not canonical, or has no period
+     */
     public static Periods fromBytes(byte[] bytes) {
-        return RecordReader.read(
-                bytes,
-                FORMAT,
-                in -> new Periods(
-                        new BlockTime(in.number()),
-                        in.number(),
-                        in.list(() -> new Period(new BlockTime(in.number()), in.number(), in.hash()))));
+        RecordsProto.Periods stored = READER.read(bytes);
+        if (stored.getClosedCount() == 0) {
+            throw new IllegalArgumentException("the record of executed transactions has no period");
+        }
+        List<Period> closed = stored.getClosedList().stream()
+                .map(period -> new Period(
+                        new BlockTime(period.getEnd()),
+                        period.getNext(),
+                        Hash.of(period.getRoot().toByteArray())))
+                .toList();
+        return new Periods(new BlockTime(stored.getSince()), stored.getFirst(), closed);
     }
 }

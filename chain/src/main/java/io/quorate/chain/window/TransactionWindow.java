@@ -1,8 +1,11 @@
 package io.quorate.chain.window;
 
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.proto.RecordsProto.WindowBounds;
+import io.quorate.chain.proto.RecordsProto.WindowLeaf;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleSet;
@@ -13,6 +16,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,12 +63,10 @@ public final class TransactionWindow {
      * which takes seconds on a busy chain.
      */
     public static Optional<TransactionId> findListed(ReadableState state, Set<TransactionId> ids) {
-        Bounds bounds = Bounds.of(state);
-        for (long number = bounds.next - 1; !ids.isEmpty() && number >= bounds.first; number--) {
-            RecordReader leaf = leaf(state, number);
-            leaf.number();
-            while (leaf.remaining() > 0) {
-                TransactionId id = new TransactionId(leaf.hash());
+        WindowBounds bounds = bounds(state);
+        for (long number = bounds.getNext() - 1; !ids.isEmpty() && number >= bounds.getFirst(); number--) {
+            for (Hash hash : ids(leaf(state, number))) {
+                TransactionId id = new TransactionId(hash);
                 if (ids.contains(id)) {
                     return Optional.of(id);
                 }
@@ -75,35 +77,39 @@ public final class TransactionWindow {
 
     /** Retires expired leaves and adds the transactions of a block. */
     public static void advance(Overlay overlay, Height height, BlockTime time, List<Transaction> transactions) {
-        Bounds before = Bounds.of(overlay);
+        WindowBounds before = bounds(overlay);
         long known = retireExpired(overlay, before, time, transactions.size());
-        long next = before.next;
+        long next = before.getNext();
         if (!transactions.isEmpty()) {
-            overlay.put(leafKey(next++), leaf(transactions));
+            Records.put(overlay, leafKey(next++), leaf(transactions));
             IndexedTransaction.write(height, transactions, overlay::put);
         }
         Periods periods = Periods.of(overlay);
-        int open = Math.addExact(before.open, transactions.size());
+        int open = Math.addExact(before.getOpen(), transactions.size());
         if (periods.endsWith(time, open)) {
             Hash root = new SparseMerkleSet(ids(overlay, periods.openFrom(), next)).root();
             periods = periods.closed(time, next, root).withoutExpired(time);
             periods.store(overlay);
             open = 0;
         }
-        long first = drop(overlay, before.first, Math.min(known, periods.first()));
-        Bounds after = new Bounds(first, known, next, open);
-        if (!after.equals(before)) {
-            after.store(overlay);
+        long first = drop(overlay, before.getFirst(), Math.min(known, periods.first()));
+        WindowBounds.Builder after = WindowBounds.newBuilder()
+                .setFirst(first)
+                .setKnown(known)
+                .setNext(next)
+                .setOpen(open);
+        if (!after.build().equals(before)) {
+            Records.put(overlay, BOUNDS, after);
         }
     }
 
     /** Recreates the entries by which the transactions of a leaf are known, if they still are. */
     public static void restore(Overlay overlay, StateKey key, byte[] value) {
-        if (key.compareTo(leafKey(Bounds.of(overlay).known)) >= 0) {
-            RecordReader leaf = new RecordReader(value);
-            byte[] entry = new IndexedTransaction(new BlockTime(leaf.number()), Optional.empty()).toBytes();
-            while (leaf.remaining() > 0) {
-                overlay.put(IndexedTransaction.key(new TransactionId(leaf.hash())), entry);
+        if (key.compareTo(leafKey(bounds(overlay).getKnown())) >= 0) {
+            WindowLeaf leaf = Encoding.decode(WindowLeaf.getDefaultInstance(), value);
+            byte[] entry = new IndexedTransaction(new BlockTime(leaf.getLatestExpiry()), Optional.empty()).toBytes();
+            for (Hash id : ids(leaf)) {
+                overlay.put(IndexedTransaction.key(new TransactionId(id)), entry);
             }
         }
     }
@@ -111,26 +117,30 @@ public final class TransactionWindow {
     static List<Hash> ids(ReadableState state, long from, long to) {
         List<Hash> ids = new ArrayList<>();
         for (long number = from; number < to; number++) {
-            RecordReader leaf = leaf(state, number);
-            leaf.number();
-            while (leaf.remaining() > 0) {
-                ids.add(leaf.hash());
-            }
+            ids.addAll(ids(leaf(state, number)));
         }
         ids.sort(null);
         return ids;
     }
 
+    private static List<Hash> ids(WindowLeaf leaf) {
+        List<Hash> ids = new ArrayList<>();
+        for (int at = 0; at < leaf.getIds().size(); at += Hash.SIZE) {
+            ids.add(Hash.of(leaf.getIds().substring(at, at + Hash.SIZE).toByteArray()));
+        }
+        return ids;
+    }
+
     /** Skips expired leaves, up to the budget. Returns the first leaf that may have an unexpired id. */
-    private static long retireExpired(Overlay overlay, Bounds bounds, BlockTime time, int transactions) {
+    private static long retireExpired(Overlay overlay, WindowBounds bounds, BlockTime time, int transactions) {
         int budget = Math.addExact(PRUNED_IDS_PER_BLOCK, Math.multiplyExact(2, transactions));
-        long known = bounds.known;
-        for (int pruned = 0; known < bounds.next && pruned < budget; known++) {
-            RecordReader leaf = leaf(overlay, known);
-            if (new BlockTime(leaf.number()).compareTo(time) >= 0) {
+        long known = bounds.getKnown();
+        for (int pruned = 0; known < bounds.getNext() && pruned < budget; known++) {
+            WindowLeaf leaf = leaf(overlay, known);
+            if (new BlockTime(leaf.getLatestExpiry()).compareTo(time) >= 0) {
                 break;
             }
-            pruned += leaf.remaining() / Hash.SIZE;
+            pruned += leaf.getIds().size() / Hash.SIZE;
         }
         return known;
     }
@@ -143,50 +153,26 @@ public final class TransactionWindow {
         return first;
     }
 
-    private static RecordReader leaf(ReadableState state, long number) {
-        return new RecordReader(state.get(leafKey(number))
-                .orElseThrow(() -> new IllegalStateException("a leaf of the window is missing")));
+    private static WindowLeaf leaf(ReadableState state, long number) {
+        return Records.find(state, leafKey(number), WindowLeaf.getDefaultInstance())
+                .orElseThrow(() -> new IllegalStateException("a leaf of the window is missing"));
     }
 
-    private static byte[] leaf(List<Transaction> transactions) {
+    private static WindowLeaf.Builder leaf(List<Transaction> transactions) {
         BlockTime latest = new BlockTime(0);
         for (Transaction transaction : transactions) {
             latest = BlockTime.max(latest, transaction.expiry());
         }
-        RecordWriter out = new RecordWriter(Long.BYTES + transactions.size() * Hash.SIZE).number(latest.millis());
-        transactions.forEach(transaction -> out.hash(transaction.id().hash()));
-        return out.toBytes();
+        ByteBuffer ids = ByteBuffer.allocate(transactions.size() * Hash.SIZE);
+        transactions.forEach(transaction -> ids.put(transaction.id().hash().toBytes()));
+        return WindowLeaf.newBuilder().setLatestExpiry(latest.millis()).setIds(ByteString.copyFrom(ids.array()));
     }
 
     private static StateKey leafKey(long number) {
         return Space.WINDOW.numbered(number);
     }
 
-    /**
-     * The bounds of the window.
-     *
-     * @param first the first leaf that still exists
-     * @param known the first leaf that may have an unexpired id
-     * @param next the number of the next new leaf
-     * @param open number of ids in the open period
-     */
-    private record Bounds(long first, long known, long next, int open) {
-        static Bounds of(ReadableState state) {
-            return state.get(BOUNDS)
-                    .map(RecordReader::new)
-                    .map(in -> new Bounds(in.number(), in.number(), in.number(), in.integer()))
-                    .orElse(new Bounds(0, 0, 0, 0));
-        }
-
-        void store(Overlay overlay) {
-            overlay.put(
-                    BOUNDS,
-                    new RecordWriter()
-                            .number(first)
-                            .number(known)
-                            .number(next)
-                            .integer(open)
-                            .toBytes());
-        }
+    private static WindowBounds bounds(ReadableState state) {
+        return Records.getOrDefault(state, BOUNDS, WindowBounds.getDefaultInstance());
     }
 }

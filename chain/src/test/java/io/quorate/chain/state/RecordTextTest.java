@@ -3,6 +3,9 @@ package io.quorate.chain.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
+import com.google.protobuf.StringValue;
 import io.quorate.chain.module.Encoding;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -19,7 +22,7 @@ class RecordTextTest {
     @ParameterizedTest(name = "{index}")
     @ValueSource(strings = {"", "deploy", "a?b", "é", "\uFFFD", "\uD83D\uDE80", "\u0000"})
     void textsAreWrittenAndRead(String text) {
-        assertThat(read(new RecordWriter().text(text).toBytes())).contains(text);
+        assertThat(read(Encoding.utf8(text))).contains(text);
     }
 
     @ParameterizedTest(name = "{index}")
@@ -36,8 +39,7 @@ class RecordTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"c080", "eda0bd", "f4908080", "e282", "80", "ff", "61ff"})
     void malformedUtf8IsRefused(String hex) {
-        assertThat(read(new RecordWriter().bytes(HexFormat.of().parseHex(hex)).toBytes()))
-                .isEmpty();
+        assertThat(read(HexFormat.of().parseHex(hex))).isEmpty();
     }
 
     @Test
@@ -50,15 +52,15 @@ class RecordTextTest {
                 bytes[at] = parts[random.nextInt(parts.length)];
             }
 
-            assertThat(read(new RecordWriter().bytes(bytes).toBytes()))
-                    .as("%s", HexFormat.of().formatHex(bytes))
-                    .isEqualTo(strict(bytes));
+            assertThat(read(bytes)).as("%s", HexFormat.of().formatHex(bytes)).isEqualTo(strict(bytes));
         }
     }
 
-    private static Optional<String> read(byte[] record) {
+    private static Optional<String> read(byte[] text) {
+        byte[] record = Encoding.encode(BytesValue.of(ByteString.copyFrom(text)));
         try {
-            return Optional.of(new RecordReader(record).text());
+            return Optional.of(
+                    Encoding.decode(StringValue.getDefaultInstance(), record).getValue());
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

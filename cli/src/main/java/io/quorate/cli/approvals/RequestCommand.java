@@ -28,7 +28,6 @@ import io.quorate.modules.approvals.RequestSubject;
 import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Electorate;
-import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -126,7 +125,7 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
         }
         CallerNamespace own = local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client);
         BlockTime now = When.now(client.typed("chain.head", QuorateClient::time));
-        QuorumOperation.OpenDecision opening =
+        DecisionOpening opening =
                 OperatorException.check("", () -> opening(own.complete(topic), policy, artifacts, now));
 
         Optional<DecisionJson> earlier = find(client, opening.decision());
@@ -138,11 +137,10 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
             compareKeys(
                     policy.approver(elector).orElseThrow(), RegisteredInstances.named(client, elector), now, terminal);
         }
-        return new Requested(true, DecisionOpening.send(opening, client, local).decision());
+        return new Requested(true, opening.send(client, local).decision());
     }
 
-    private QuorumOperation.OpenDecision opening(
-            String fullTopic, Policy policy, List<RequestSubject> artifacts, BlockTime now) {
+    private DecisionOpening opening(String fullTopic, Policy policy, List<RequestSubject> artifacts, BlockTime now) {
         Optional<BlockTime> validity = validUntil.map(text -> future("--valid-until", text, now));
         BlockTime usual = wholeSeconds(now.plus(DEFAULT_VOTING_PERIOD));
         BlockTime deadline = until.isPresent()
@@ -151,7 +149,7 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
         if (validity.filter(deadline::isAfter).isPresent()) {
             throw OperatorException.usage("--until must not be later than --valid-until");
         }
-        return new QuorumOperation.OpenDecision(
+        return new DecisionOpening(
                 fullTopic,
                 policy.rules(Instant.ofEpochMilli(now.millis()), Optional.of(deadline)),
                 Optional.of(new Request(description, link, artifacts, validity)));
@@ -184,7 +182,7 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
     }
 
     /** Link and deadline are not compared, because they differ each time that a job runs, and nothing rests on them. */
-    private static void requireReusable(DecisionJson earlier, QuorumOperation.OpenDecision opening, BlockTime now) {
+    private static void requireReusable(DecisionJson earlier, DecisionOpening opening, BlockTime now) {
         RequestJson wanted = RequestJson.of(opening.request().orElseThrow());
         RequestJson found = earlier.signed()
                 .orElseThrow(() -> taken(opening, "a decision without a request"))
@@ -227,7 +225,7 @@ public final class RequestCommand extends ClientCommand<RequestCommand.Requested
         }
     }
 
-    private static OperatorException taken(QuorumOperation.OpenDecision opening, String what) {
+    private static OperatorException taken(DecisionOpening opening, String what) {
         return OperatorException.failure(Quoted.of(opening.decision()) + " already has " + what
                 + ": a topic is used only once, so choose another");
     }

@@ -1,7 +1,7 @@
 package io.quorate.cli.bench;
 
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
@@ -9,7 +9,6 @@ import io.quorate.protocol.types.Transaction;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
@@ -61,7 +60,7 @@ final class BenchWorkload implements Supplier<Transaction> {
             byte[] value = new byte[shape.valueBytes()];
             random.nextBytes(value);
             String key = senders.get(sender).prefix() + (firstKey + i) % shape.keys();
-            operations.add(new KvOperation.PutValue(key, Bytes.of(value), Optional.empty()).encode());
+            operations.add(KvCalls.put(key, Bytes.of(value)).encode());
         }
         Signer signer = senders.get(sender).signer();
         Transaction.Draft draft = new Transaction.Draft(

@@ -2,7 +2,7 @@ package io.quorate.cli.decisions;
 
 import io.quorate.cli.terminal.SystemText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import java.io.Console;
@@ -39,7 +39,7 @@ final class BallotValue {
         }
         return value.or(() -> file.map(name -> FileErrors.firstLine(
                         "cannot read the value from " + name,
-                        () -> terminal.read(name, 2 * QuorumOperation.MAX_VOTE_BYTES))))
+                        () -> terminal.read(name, 2 * QuorumCalls.MAX_VOTE_BYTES))))
                 .orElseGet(() -> ask(terminal));
     }
 

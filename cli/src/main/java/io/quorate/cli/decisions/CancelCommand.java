@@ -9,7 +9,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.config.OperatorException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -46,10 +46,7 @@ final class CancelCommand extends ClientCommand<Changed> {
         }
         String full = local.get().namespace().complete(topic);
         return local.get()
-                .answer(
-                        full,
-                        local.get()
-                                .perform(OperatorException.check("", () -> new QuorumOperation.CancelDecision(full))));
+                .answer(full, local.get().perform(OperatorException.check("", () -> QuorumCalls.cancel(full))));
     }
 
     @Override

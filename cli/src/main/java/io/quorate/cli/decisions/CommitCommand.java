@@ -11,7 +11,7 @@ import io.quorate.cli.transactions.SecretBallot;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class CommitCommand extends ClientCommand<Changed> {
         Optional<SigningClient> local = signing.client(client, terminal);
         ballot.complete(client, local);
         var unused = OperatorException.check(
-                "", () -> new QuorumOperation.CastVote(ballot.instance(), ballot.decision(), value, Optional.empty()));
+                "", () -> QuorumCalls.vote(ballot.instance(), ballot.decision(), value, Optional.empty()));
         String decision = ballot.decision();
         String instance = ballot.instance();
         ChainId chain =
@@ -62,8 +62,7 @@ final class CommitCommand extends ClientCommand<Changed> {
         BallotFile file = storeOrFind(rules, chain, ballot.directory(terminal), value);
         // ledger.md, Secret ballots: sends only the commitment, never the value or the nonce
         if (local.isPresent()) {
-            SigningClient.Done done =
-                    local.get().perform(new QuorumOperation.CommitBallot(instance, decision, file.commitment()));
+            SigningClient.Done done = local.get().perform(QuorumCalls.commit(instance, decision, file.commitment()));
             return local.get().answer(decision, done);
         }
         return client.call(

@@ -7,34 +7,44 @@ import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.RequestJson;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.transactions.SigningClient;
+import io.quorate.modules.approvals.Request;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Opens a decision, signed either with the caller's key or by the node. */
-public final class DecisionOpening {
-    private DecisionOpening() {}
+/**
+ * A decision to open, signed either with the caller's key or by the node. Its names must be complete.
+ *
+ * @param request what to approve, which makes the decision a signed one
+ */
+public record DecisionOpening(String decision, DecisionRules rules, Optional<Request> request) {
+    /**
+     * Checks the format before anything is sent.
+     *
+     * @throws IllegalArgumentException if the call would be malformed
+     */
+    public DecisionOpening {
+        var unused = QuorumCalls.open(decision, rules, request);
+    }
 
     /**
-     * Sends the operation, whose names must be complete, and returns the new decision.
+     * Sends the operation, and returns the new decision.
      *
      * @param local the client with the caller's key; if it is empty, the node's operator key signs
      */
-    public static Changed send(QuorumOperation.OpenDecision opening, RpcClient client, Optional<SigningClient> local)
-            throws InterruptedException {
+    public Changed send(RpcClient client, Optional<SigningClient> local) throws InterruptedException {
         if (local.isPresent()) {
-            return local.get().answer(opening.decision(), local.get().perform(opening));
+            return local.get().answer(decision, local.get().perform(QuorumCalls.open(decision, rules, request)));
         }
-        return client.call("system.quorum.open", parameters(opening), Changed.class);
+        return client.call("system.quorum.open", parameters(), Changed.class);
     }
 
-    private static ObjectNode parameters(QuorumOperation.OpenDecision opening) {
-        DecisionRules rules = opening.rules();
+    private ObjectNode parameters() {
         ObjectNode parameters = Json.object()
-                .put("decision", opening.decision())
+                .put("decision", decision)
                 .put("quorum", rules.quorum().name().toLowerCase(Locale.ROOT))
                 .put("weighting", rules.weighting().name().toLowerCase(Locale.ROOT));
         addElectorate(rules.electorate(), parameters);
@@ -46,7 +56,7 @@ public final class DecisionOpening {
         } else {
             rules.ballot().end().ifPresent(deadline -> parameters.put("deadlineMillis", deadline.millis()));
         }
-        opening.request().ifPresent(request -> parameters.set("request", Json.of(RequestJson.of(request))));
+        request.ifPresent(given -> parameters.set("request", Json.of(RequestJson.of(given))));
         return parameters;
     }
 

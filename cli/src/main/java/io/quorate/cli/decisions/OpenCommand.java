@@ -15,7 +15,6 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import java.util.List;
@@ -122,9 +121,9 @@ final class OpenCommand extends ClientCommand<Changed> {
 
         BallotRule ballot = ballot(When.now(client.typed("chain.head", QuorateClient::time)));
         CallerNamespace own = local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client);
-        QuorumOperation.OpenDecision opening = OperatorException.check(
-                "", () -> new QuorumOperation.OpenDecision(own.completeTopic(decision), rules(own, ballot)));
-        return DecisionOpening.send(opening, client, local);
+        DecisionOpening opening = OperatorException.check(
+                "", () -> new DecisionOpening(own.completeTopic(decision), rules(own, ballot), Optional.empty()));
+        return opening.send(client, local);
     }
 
     private void check() {

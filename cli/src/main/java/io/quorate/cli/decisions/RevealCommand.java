@@ -13,7 +13,7 @@ import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.decisions.Decision;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
@@ -71,7 +71,7 @@ final class RevealCommand extends ClientCommand<Changed> {
                         : SecretBallot.ask(client, ballot.decision()));
         if (local.isPresent()) {
             SigningClient.Done done = local.get()
-                    .perform(new QuorumOperation.RevealBallot(
+                    .perform(QuorumCalls.reveal(
                             ballotFile.instance(), ballotFile.decision(), ballotFile.value(), ballotFile.nonce()));
             return local.get().answer(ballot.decision(), done);
         }

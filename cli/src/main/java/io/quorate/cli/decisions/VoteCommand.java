@@ -15,8 +15,9 @@ import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumResult;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.quorum.QuorumModule;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public final class VoteCommand extends ClientCommand<Voted> {
             return voted(local.get()
                     .perform(OperatorException.check(
                             "",
-                            () -> new QuorumOperation.CastVote(
+                            () -> QuorumCalls.vote(
                                     own.complete(instance), own.completeTopic(decision), value, total))));
         }
         ObjectNode parameters = Json.object()
@@ -111,17 +112,10 @@ public final class VoteCommand extends ClientCommand<Voted> {
 
     /** The result in the format of {@code system.quorum.vote}. */
     private static Voted voted(SigningClient.Done done) {
-        QuorumResult.Voted result = done.result(QuorumResult.Voted.class);
-        return new Voted(
-                true,
-                result.quorumReached(),
-                result.finalDecision(),
-                result.closedWithoutResult().map(Enum::name),
-                result.voteCount(),
-                Optional.of(result.quorum()),
-                Optional.of(done.height()),
-                Optional.of(done.id()),
-                Optional.empty());
+        QuorumProto.Result result = done.result(
+                QuorumModule.SCHEMA,
+                found -> found.hasVoted() && found.getVoted().getStatus() != QuorumProto.Status.UNRECOGNIZED);
+        return Voted.of(result.getVoted(), done.height(), done.id());
     }
 
     @Override

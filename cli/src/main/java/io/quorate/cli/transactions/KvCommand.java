@@ -8,8 +8,9 @@ import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.modules.values.KvResult;
+import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.values.KvCalls;
+import io.quorate.modules.values.KvModule;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
@@ -73,8 +74,7 @@ public final class KvCommand {
         String name = local.isPresent() ? local.get().namespace().complete(key) : key;
         Written result = local.isPresent()
                 ? written(local.get()
-                        .perform(OperatorException.check(
-                                "", () -> new KvOperation.PutValue(name, Bytes.ofText(value), Optional.empty()))))
+                        .perform(OperatorException.check("", () -> KvCalls.put(name, Bytes.ofText(value)))))
                 : client.call("kv.put", Json.object().put("key", key).put("value", value), Written.class);
         if (!node.printed(result, terminal)) {
             terminal.show((result.created() ? "created " : "changed ") + Quoted.of(result.key()) + " in block "
@@ -85,7 +85,11 @@ public final class KvCommand {
 
     /** The result in the format of {@code kv.put}. */
     private static Written written(SigningClient.Done done) {
-        KvResult.Put result = done.result(KvResult.Put.class);
-        return new Written(result.key(), result.created(), done.height(), done.id());
+        KvProto.Result result = done.result(KvModule.SCHEMA, found -> found.hasCreated() || found.hasReplaced());
+        return new Written(
+                result.hasCreated() ? result.getCreated() : result.getReplaced(),
+                result.hasCreated(),
+                done.height(),
+                done.id());
     }
 }

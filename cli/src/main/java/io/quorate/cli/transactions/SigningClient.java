@@ -13,13 +13,14 @@ import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.members.Members;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.proto.MembersProto;
+import io.quorate.chain.proto.StakingProto;
 import io.quorate.chain.staking.StakingFailures;
-import io.quorate.chain.staking.StakingOperation;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.RpcClient;
@@ -48,6 +49,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Signs transactions locally with the caller's key and submits them through a node. The node never sees the key. */
 public record SigningClient(RpcClient client, Signer signer, ChainId chain, Optional<ReceiptTrust> verifier) {
@@ -161,26 +163,23 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
         /**
          * The result of the transaction's only operation.
          *
-         * @throws OperatorException if the result has another type
+         * @throws OperatorException if the result is of another module, or not of the expected kind
          */
-        public <R extends Result> R result(Class<R> kind) {
+        public <R extends Message> R result(ModuleSchema<?, ?, R, ?> module, Predicate<R> expected) {
             List<byte[]> results = result.results();
-            return Optional.of(results)
-                    .filter(all -> all.size() == 1)
-                    .flatMap(all -> Done.read(all.get(0)))
-                    .filter(kind::isInstance)
-                    .map(kind::cast)
-                    .orElseThrow(() -> OperatorException.failure("the reported result of transaction " + id
-                            + " does not match the operation that was sent"));
-        }
-
-        /** Decodes a result; empty if this version does not know its type. */
-        static Optional<Result> read(byte[] bytes) {
             try {
-                return Optional.of(BuiltInModules.result(bytes));
+                if (results.size() == 1
+                        && Result.envelope(results.get(0)).getModule().equals(module.name())) {
+                    R message = Result.decode(module.result(), results.get(0));
+                    if (expected.test(message)) {
+                        return message;
+                    }
+                }
             } catch (IllegalArgumentException e) {
-                return Optional.empty();
+                // A malformed result matches no operation.
             }
+            throw OperatorException.failure(
+                    "the reported result of transaction " + id + " does not match the operation that was sent");
         }
     }
 
@@ -289,7 +288,8 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
     /** A hint for a failure, since a module's error messages do not mention commands. */
     static String advice(String code, List<Operation> operations) {
         boolean needsStake = code.equals(StakingFailures.NOT_A_VALIDATOR.code())
-                && operations.stream().allMatch(StakingOperation.Join.class::isInstance);
+                && operations.stream()
+                        .allMatch(each -> each.call() instanceof StakingProto.Call call && call.hasJoin());
         return needsStake ? "; join once a proposal has given the member stake: see quorate proposal list" : "";
     }
 

@@ -10,7 +10,7 @@ import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
 import io.quorate.api.rpc.MemberAnswers.MemberLine;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.cli.members.GovernanceClient;
 import io.quorate.cli.members.OwnerOptions;
@@ -124,7 +124,7 @@ public final class ValidatorCommand {
         SignerProofFile proof = proofFile
                 .map(SignerProofFile::read)
                 .orElseGet(() -> SignerProofFile.toJoin(keys.consensus(terminal, scheme.scheme()), chain, account));
-        Operation join = new StakingOperation.Join(proof.key(), proof.proof());
+        Operation join = StakingCalls.join(proof.key(), proof.proof());
         return printPending(node, operator, account, join, "the validator is active");
     }
 
@@ -154,11 +154,7 @@ public final class ValidatorCommand {
             throws InterruptedException {
         SigningClient operator = new SigningClient(node.client(), keys.operator(terminal, scheme.scheme()));
         return printPending(
-                node,
-                operator,
-                memberOf(operator).account(),
-                new StakingOperation.Unjail(),
-                "the validator is active again");
+                node, operator, memberOf(operator).account(), StakingCalls.unjail(), "the validator is active again");
     }
 
     /** Submits a request that takes effect at the end of an epoch, and says which. */

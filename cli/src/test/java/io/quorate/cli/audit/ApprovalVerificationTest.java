@@ -24,7 +24,7 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -110,14 +110,14 @@ class ApprovalVerificationTest {
     private void open(List<String> electors, Optional<Request> request) throws InterruptedException {
         DecisionRules rules = new DecisionRules(
                 new Electorate.Listed(electors), QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline());
-        send(new QuorumOperation.OpenDecision(topic, rules, request));
+        send(QuorumCalls.open(topic, rules, request));
     }
 
     private void vote(String value, String... approvers) throws InterruptedException {
         for (String approver : approvers) {
             VoteStatement statement =
                     VoteStatement.vote(cluster.genesis().chain(), topic, REQUEST, approver, value, "");
-            send(QuorumOperation.relay(statement, VoteSignature.sign(key(approver), statement)));
+            send(QuorumCalls.relay(statement, VoteSignature.sign(key(approver), statement)));
         }
     }
 

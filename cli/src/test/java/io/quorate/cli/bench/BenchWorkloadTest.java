@@ -8,7 +8,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.values.KvOperation.PutValue;
+import io.quorate.modules.proto.KvProto;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
@@ -65,10 +65,11 @@ class BenchWorkloadTest {
             String own = "acme/" + transaction.sender().toHex() + "/";
             assertThat(transaction.operations()).hasSize(10);
             for (byte[] bytes : transaction.operations()) {
-                PutValue put = (PutValue) BuiltInModules.operation(bytes);
-                assertThat(put.key()).startsWith(own);
-                assertThat(put.value().length()).isEqualTo(8);
-                keys.add(put.key());
+                KvProto.Put put =
+                        ((KvProto.Call) BuiltInModules.operation(bytes).call()).getPut();
+                assertThat(put.getKey()).startsWith(own);
+                assertThat(put.getValue().size()).isEqualTo(8);
+                keys.add(put.getKey());
             }
         }
         assertThat(keys).hasSize(2 * 700);

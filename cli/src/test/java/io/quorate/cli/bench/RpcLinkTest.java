@@ -6,7 +6,7 @@ import io.quorate.cli.bench.FakeRpcServer.Answering;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class RpcLinkTest {
     private static final Transaction TRANSACTION = new TransactionBuilder(
                     Chains.load("local").chain(), new BlockTime(1))
-            .add(new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()))
+            .add(KvCalls.put("k", Bytes.ofText("v")))
             .sign(DevelopmentKeys.ALICE.operator().signer());
 
     private final FakeRpcServer node = new FakeRpcServer();

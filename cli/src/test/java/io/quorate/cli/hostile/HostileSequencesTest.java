@@ -19,7 +19,7 @@ import io.quorate.chain.proto.GovernanceProto.SignedOwnerRequest;
 import io.quorate.cli.hostile.Attacker.Role;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Identity;
@@ -57,8 +57,7 @@ class HostileSequencesTest extends AttackFixture {
     @Test
     void honestNodesDoNotRelayTheBodyOfAProposalOverTheLimits() throws Exception {
         start(Role.VALIDATOR, LARGE_BUDGET);
-        Transaction large =
-                signed(new KvOperation.PutValue("mallory/key", Bytes.of(new byte[32_000]), Optional.empty()));
+        Transaction large = signed(KvCalls.put("mallory/key", Bytes.of(new byte[32_000])));
         Proposal proposal = new Forgeries(attacker).proposal(laterRoundOfAttacker(), Collections.nCopies(100, large));
         try (Link link = connect(attacker, "alice")) {
             link.send(Frames.of(new Message.ProposalMessage(proposal, Optional.empty())));

@@ -18,7 +18,7 @@ import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.cli.hostile.Attack.Delivery;
 import io.quorate.cli.hostile.Attack.Source;
 import io.quorate.crypto.hash.Hash;
@@ -35,8 +35,8 @@ import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Evidence;
@@ -166,7 +166,7 @@ final class OperationAttacks {
         });
         add(attacks.on("kv.Call.delete"), operator, () -> {
             String key = newName();
-            return List.of(kv(put(key, value)), new KvOperation.DeleteValue(key, Optional.empty()));
+            return List.of(kv(put(key, value)), KvCalls.delete(key));
         });
     }
 
@@ -234,7 +234,7 @@ final class OperationAttacks {
             String topic = newName();
             VoteSignature longest = new VoteSignature.PostQuantum(
                     PublicKey.of(new byte[PublicKey.MAX_BYTES]), Signature.of(new byte[Signature.MAX_BYTES]));
-            return List.of(openSigned(topic), QuorumOperation.relay(statement(topic, Optional.of("yes")), longest));
+            return List.of(openSigned(topic), QuorumCalls.relay(statement(topic, Optional.of("yes")), longest));
         });
         add(attacks.on("quorum.Call.withdraw"), operator, () -> {
             String topic = newName();
@@ -243,7 +243,7 @@ final class OperationAttacks {
         });
         add(attacks.on("quorum.Call.cancel"), operator, () -> {
             String topic = newName();
-            return List.of(openSigned(topic), new QuorumOperation.CancelDecision(topic));
+            return List.of(openSigned(topic), QuorumCalls.cancel(topic));
         });
     }
 
@@ -259,7 +259,7 @@ final class OperationAttacks {
 
     private Operation signed(String topic, Optional<String> value) {
         VoteStatement statement = statement(topic, value);
-        return QuorumOperation.relay(statement, VoteSignature.sign(attacker.instanceKey(), statement));
+        return QuorumCalls.relay(statement, VoteSignature.sign(attacker.instanceKey(), statement));
     }
 
     private VoteStatement statement(String topic, Optional<String> value) {
@@ -539,8 +539,8 @@ final class OperationAttacks {
 
     private void addStaking(Attacks attacks) {
         add(attacks.on("staking.Call.join"), operator, () -> List.of(join()));
-        add(attacks.on("staking.Call.leave"), operator, () -> List.of(new StakingOperation.Leave()));
-        add(attacks.on("staking.Call.unjail"), operator, () -> List.of(new StakingOperation.Unjail()));
+        add(attacks.on("staking.Call.leave"), operator, () -> List.of(StakingCalls.leave()));
+        add(attacks.on("staking.Call.unjail"), operator, () -> List.of(StakingCalls.unjail()));
         // The second rotation fails, and undoes the first, which would cost a validator its seat.
         add(attacks.on("staking.Call.rotate_key"), operator, () -> List.of(rotation(), rotation()));
         Supplier<Evidence> evidence =
@@ -555,7 +555,7 @@ final class OperationAttacks {
         Signer key = attacker.nextKey();
         byte[] statement = KeyProofs.join(
                 attacker.genesis().chain(), attacker.view().member().account(), key.publicKey());
-        return new StakingOperation.Join(key.publicKey(), key.sign(statement));
+        return StakingCalls.join(key.publicKey(), key.sign(statement));
     }
 
     private Operation rotation() {
@@ -563,6 +563,6 @@ final class OperationAttacks {
         Signer next = attacker.nextKey();
         byte[] statement = KeyProofs.rotation(
                 attacker.genesis().chain(), attacker.view().member().account(), old.publicKey(), next.publicKey());
-        return new StakingOperation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
+        return StakingCalls.rotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
     }
 }

@@ -23,7 +23,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.BuiltInQueries;
 import io.quorate.modules.proto.KvProto;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.GenesisFile;
@@ -268,8 +268,7 @@ class RestartCommandTest {
 
     private static void put(ClusterNode node, String member, String... keys) throws Exception {
         for (String key : keys) {
-            Operation put =
-                    new KvOperation.PutValue(member + "/" + key, Bytes.ofText("v".repeat(32_000)), Optional.empty());
+            Operation put = KvCalls.put(member + "/" + key, Bytes.ofText("v".repeat(32_000)));
             assertThat(node.submit(put).get(2, TimeUnit.MINUTES).result()).isInstanceOf(TransactionResult.Ok.class);
         }
     }

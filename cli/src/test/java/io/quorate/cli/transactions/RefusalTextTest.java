@@ -3,7 +3,7 @@ package io.quorate.cli.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -14,11 +14,11 @@ class RefusalTextTest {
     @Test
     void aJoinWithoutStakeIsToldAboutProposals() {
         PublicKey key = DevelopmentKeys.EVE.consensus().publicKey();
-        List<Operation> join = List.of(new StakingOperation.Join(key, Signature.of(new byte[64])));
+        List<Operation> join = List.of(StakingCalls.join(key, Signature.of(new byte[64])));
 
         assertThat(SigningClient.advice("NOT_A_VALIDATOR", join)).contains("quorate proposal list");
         assertThat(SigningClient.advice("ALREADY_A_VALIDATOR", join)).isEmpty();
-        assertThat(SigningClient.advice("NOT_A_VALIDATOR", List.of(new StakingOperation.Leave())))
+        assertThat(SigningClient.advice("NOT_A_VALIDATOR", List.of(StakingCalls.leave())))
                 .isEmpty();
     }
 }

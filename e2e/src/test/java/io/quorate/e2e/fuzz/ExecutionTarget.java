@@ -35,8 +35,8 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.StoredForms;
@@ -108,7 +108,7 @@ final class ExecutionTarget implements FuzzTarget {
                         request("alice/voted"),
                         secret("t", genesis.time().plus(Duration.ofMillis(2_500))),
                         secret("u", expiry),
-                        new KvOperation.PutValue("alice/k", Bytes.ofText("v"), Optional.empty()).encode()));
+                        KvCalls.put("alice/k", Bytes.ofText("v")).encode()));
         setUp(1, registrations);
         setUp(2, transaction(VOTER.publicKey(), List.of(commit("t"), vote("alice/voted", "alice/i", VOTER))));
     }
@@ -120,7 +120,7 @@ final class ExecutionTarget implements FuzzTarget {
                 QuorumKind.GROUPS,
                 Weighting.EQUAL,
                 new BallotRule.Open(Optional.of(expiry)));
-        return new QuorumOperation.OpenDecision(topic, rules, Optional.of(request)).encode();
+        return QuorumCalls.open(topic, rules, Optional.of(request)).encode();
     }
 
     private byte[] vote(String topic, String voter, Signer key) {
@@ -128,8 +128,7 @@ final class ExecutionTarget implements FuzzTarget {
     }
 
     private static byte[] relayed(VoteStatement statement, Signer key) {
-        return QuorumOperation.relay(statement, VoteSignature.sign(key, statement))
-                .encode();
+        return QuorumCalls.relay(statement, VoteSignature.sign(key, statement)).encode();
     }
 
     private static byte[] sshRegistration(String instance) {
@@ -143,8 +142,9 @@ final class ExecutionTarget implements FuzzTarget {
                 vote("alice/open", "alice/i", VOTER),
                 vote("alice/voted", "alice/ssh", SSH_VOTER),
                 relayed(VoteStatement.withdrawal(genesis.chain(), "alice/voted", request, "alice/i", "c"), VOTER),
-                new QuorumOperation.WithdrawVote("alice/i", "alice/voted", "c", Optional.empty()).encode(),
-                new QuorumOperation.CancelDecision("alice/voted").encode(),
+                QuorumCalls.withdraw("alice/i", "alice/voted", "c", Optional.empty())
+                        .encode(),
+                QuorumCalls.cancel("alice/voted").encode(),
                 sshRegistration("alice/other"),
                 InstanceKeyRules.revokeAsStolen("alice/i", Optional.of(VOTER.publicKey()))
                         .encode());
@@ -169,14 +169,13 @@ final class ExecutionTarget implements FuzzTarget {
                 QuorumKind.MAJORITY,
                 Weighting.EQUAL,
                 new BallotRule.Secret(commits, commits.plus(Duration.ofMinutes(1))));
-        return new QuorumOperation.OpenDecision(topic, rules).encode();
+        return QuorumCalls.open(topic, rules).encode();
     }
 
     /** The commitment that the golden reveal opens. */
     private byte[] commit(String topic) {
         Bytes nonce = Bytes.ofText("*".repeat(Commitment.NONCE_BYTES));
-        return new QuorumOperation.CommitBallot(
-                        "alice/i", topic, Commitment.of(genesis.chain(), topic, "alice/i", "v", nonce))
+        return QuorumCalls.commit("alice/i", topic, Commitment.of(genesis.chain(), topic, "alice/i", "v", nonce))
                 .encode();
     }
 

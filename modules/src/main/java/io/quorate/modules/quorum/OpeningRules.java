@@ -16,8 +16,6 @@ import io.quorate.modules.decisions.Rules;
 import io.quorate.modules.decisions.SignedCount;
 import io.quorate.modules.decisions.SignedDecisions;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumOperation.OpenDecision;
-import io.quorate.modules.quorum.QuorumOperation.PruneDecision;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;
 import java.util.List;
@@ -31,41 +29,45 @@ import java.util.Optional;
 final class OpeningRules {
     private OpeningRules() {}
 
-    static QuorumResult open(CallContext context, OpenDecision operation) {
-        DecisionRules rules = operation.rules();
+    static QuorumProto.Result.Opened open(CallContext context, QuorumProto.Open operation) {
+        DecisionRules rules = DecisionRules.of(operation);
+        Optional<Request> request =
+                operation.hasRequest() ? Optional.of(Request.of(operation.getRequest())) : Optional.empty();
         // A misspelt id could never vote, so each must be registered. A revoked instance may be listed,
         // or its member could veto every opening that has to list it.
         List<VotingInstance> listed = rules.electorate().instances().stream()
                 .map(id -> InstanceRules.registered(context, id))
                 .toList();
-        if (!Topics.mayOpen(context, operation.decision())) {
+        if (!Topics.mayOpen(context, operation.getDecision())) {
             throw QuorumFailures.FOREIGN_TOPIC.reject();
         }
-        Decisions.find(context, operation.decision()).ifPresent(known -> {
-            throw taken(context, operation, known);
+        Decisions.find(context, operation.getDecision()).ifPresent(known -> {
+            throw taken(context, rules, request, known);
         });
         checkDeadline(context, rules);
         List<Elector> electors = VotingWeights.electors(context, rules, listed);
-        long bytes = Charges.of(operation.decision()) + Charges.of(electors);
-        if (operation.request().isPresent()) {
+        long bytes = Charges.of(operation.getDecision()) + Charges.of(electors);
+        if (request.isPresent()) {
             checkKeys(rules, listed, electors);
-            bytes += Charges.ofRequest(operation.request().get().toProto(), electors);
+            bytes += Charges.ofRequest(request.get().toProto(), electors);
         }
         Quotas.charge(context, 1, bytes);
-        Decision decision = open(context, operation.decision(), rules, electors, operation.request());
+        Decision decision = open(context, operation.getDecision(), rules, electors, request);
         new DecisionWriter(context).save(decision);
-        return new QuorumResult.Opened(
-                decision.topic(),
-                decision.rules().totalInstances(),
-                decision.rules().required());
+        return QuorumProto.Result.Opened.newBuilder()
+                .setDecision(decision.topic())
+                .setTotalInstances(decision.rules().totalInstances())
+                .setQuorum(decision.rules().required())
+                .build();
     }
 
-    private static RejectedException taken(CallContext context, OpenDecision operation, Decision known) {
-        Optional<Rules.Part> difference = known.rules().firstDifference(operation.rules());
+    private static RejectedException taken(
+            CallContext context, DecisionRules rules, Optional<Request> request, Decision known) {
+        Optional<Rules.Part> difference = known.rules().firstDifference(rules);
         if (difference.isPresent()) {
             return QuorumFailures.OTHER_RULES.reject(difference.get().name().toLowerCase(Locale.ROOT));
         }
-        if (!known.request().equals(operation.request().map(Request::hash))) {
+        if (!known.request().equals(request.map(Request::hash))) {
             return QuorumFailures.OTHER_RULES.reject("request");
         }
         return known.status(context.time()).isClosed()
@@ -116,8 +118,8 @@ final class OpeningRules {
         return decision;
     }
 
-    static QuorumResult cancel(CallContext context, QuorumOperation.CancelDecision operation) {
-        Decision decision = decision(context, operation.decision());
+    static String cancel(CallContext context, QuorumProto.Cancel operation) {
+        Decision decision = decision(context, operation.getDecision());
         checkIsOpener(context, decision);
         if (!decision.isSigned()) {
             throw QuorumFailures.NOT_SIGNED.reject();
@@ -125,13 +127,12 @@ final class OpeningRules {
         if (decision.status(context.time()).isClosed()) {
             throw QuorumFailures.NOT_CANCELLABLE.reject();
         }
-        return new QuorumResult.Cancelled(
-                new DecisionEnd(context).cancel(decision).topic());
+        return new DecisionEnd(context).cancel(decision).topic();
     }
 
     // ledger.md, Transactions: by its opener, after the retention: drops the votes, keeps the result
-    static QuorumResult prune(CallContext context, PruneDecision operation) {
-        Decision decision = decision(context, operation.decision());
+    static String prune(CallContext context, QuorumProto.Prune operation) {
+        Decision decision = decision(context, operation.getDecision());
         checkIsOpener(context, decision);
         if (decision.pruned()) {
             throw QuorumFailures.ALREADY_PRUNED.reject();
@@ -157,7 +158,7 @@ final class OpeningRules {
         }
         new DecisionUpkeep(context).prune(closed);
         QuorumEvents.emit(context, QuorumEvents.DECISION_PRUNED, closed);
-        return new QuorumResult.Pruned(closed.topic());
+        return closed.topic();
     }
 
     private static void checkNoLongerValid(Request request, BlockTime now) {

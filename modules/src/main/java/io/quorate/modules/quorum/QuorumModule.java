@@ -60,7 +60,7 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
 
     @Override
     public void check(Call call) {
-        QuorumOperation.of(call);
+        QuorumCalls.check(call);
     }
 
     @Override
@@ -77,26 +77,19 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
 
     @Override
     public Result execute(CallContext context, Call call) {
-        return apply(context, QuorumOperation.of(call)).message();
-    }
-
-    private static QuorumResult apply(CallContext context, QuorumOperation operation) {
-        if (operation instanceof QuorumOperation.CastVote vote) {
-            return VoteRules.cast(context, vote);
-        } else if (operation instanceof QuorumOperation.OpenDecision open) {
-            return OpeningRules.open(context, open);
-        } else if (operation instanceof QuorumOperation.CommitBallot commit) {
-            return SecretBallotRules.commit(context, commit);
-        } else if (operation instanceof QuorumOperation.RevealBallot reveal) {
-            return SecretBallotRules.reveal(context, reveal);
-        } else if (operation instanceof QuorumOperation.CastSignedVote vote) {
-            return SignedVoteRules.cast(context, vote);
-        } else if (operation instanceof QuorumOperation.WithdrawVote withdrawal) {
-            return SignedVoteRules.withdraw(context, withdrawal);
-        } else if (operation instanceof QuorumOperation.CancelDecision cancel) {
-            return OpeningRules.cancel(context, cancel);
+        Result.Builder result = Result.newBuilder();
+        switch (call.getKindCase()) {
+            case VOTE -> result.setVoted(VoteRules.cast(context, call.getVote()));
+            case OPEN -> result.setOpened(OpeningRules.open(context, call.getOpen()));
+            case COMMIT -> result.setCommitted(SecretBallotRules.commit(context, call.getCommit()));
+            case REVEAL -> result.setVoted(SecretBallotRules.reveal(context, call.getReveal()));
+            case SIGNED_VOTE -> result.setVoted(SignedVoteRules.cast(context, call.getSignedVote()));
+            case WITHDRAW -> result.setWithdrawn(SignedVoteRules.withdraw(context, call.getWithdraw()));
+            case CANCEL -> result.setCancelled(OpeningRules.cancel(context, call.getCancel()));
+            case PRUNE -> result.setPruned(OpeningRules.prune(context, call.getPrune()));
+            case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         }
-        return OpeningRules.prune(context, (QuorumOperation.PruneDecision) operation);
+        return result.build();
     }
 
     @Override

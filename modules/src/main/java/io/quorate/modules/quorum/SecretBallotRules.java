@@ -11,9 +11,8 @@ import io.quorate.modules.decisions.DecisionWriter;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumOperation.CommitBallot;
-import io.quorate.modules.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,25 +43,33 @@ final class SecretBallotRules {
         }
     }
 
-    static QuorumResult commit(CallContext context, CommitBallot commit) {
-        Decision decision = decision(context, commit.instanceId(), commit.decision());
+    static QuorumProto.Result.Committed commit(CallContext context, QuorumProto.Commit commit) {
+        Decision decision = decision(context, commit.getInstanceId(), commit.getDecision());
         checkCommit(context, commit, decision);
-        Quotas.charge(context, 0, Charges.ofCommitment(commit.instanceId()));
+        Quotas.charge(context, 0, Charges.ofCommitment(commit.getInstanceId()));
         DecisionWriter writer = new DecisionWriter(context);
-        Elector elector = VoteRules.elector(context, decision, commit.instanceId());
-        Decision after = writer.commit(decision, elector, context.sender(), commit.commitment(), Origins.of(context));
+        Elector elector = VoteRules.elector(context, decision, commit.getInstanceId());
+        Decision after = writer.commit(
+                decision,
+                elector,
+                context.sender(),
+                Hash.of(commit.getCommitment().toByteArray()),
+                Origins.of(context));
         writer.save(after);
         int ballots = after.count().ballots();
-        QuorumEvents.emit(context, QuorumEvents.BALLOT_COMMITTED, after, "instanceId", commit.instanceId());
-        return new QuorumResult.Committed(commit.decision(), ballots);
+        QuorumEvents.emit(context, QuorumEvents.BALLOT_COMMITTED, after, "instanceId", commit.getInstanceId());
+        return QuorumProto.Result.Committed.newBuilder()
+                .setDecision(commit.getDecision())
+                .setCommitCount(ballots)
+                .build();
     }
 
-    static QuorumResult reveal(CallContext context, RevealBallot reveal) {
-        Decision decision = decision(context, reveal.instanceId(), reveal.decision());
+    static QuorumProto.Result.Voted reveal(CallContext context, QuorumProto.Reveal reveal) {
+        Decision decision = decision(context, reveal.getInstanceId(), reveal.getDecision());
         QuorumProto.Ballot ballot = checkReveal(context, reveal, decision);
-        Quotas.charge(context, 0, Charges.ofValue(reveal.value()));
-        Decision counted = new DecisionWriter(context).reveal(decision, ballot, reveal.value(), Origins.of(context));
-        return VoteRules.counted(context, counted, reveal.instanceId(), reveal.value(), false);
+        Quotas.charge(context, 0, Charges.ofValue(reveal.getValue()));
+        Decision counted = new DecisionWriter(context).reveal(decision, ballot, reveal.getValue(), Origins.of(context));
+        return VoteRules.counted(context, counted, reveal.getInstanceId(), reveal.getValue(), false);
     }
 
     /** The decision that an instance of the sender acts on: it has a secret ballot and is open. */
@@ -76,14 +83,14 @@ final class SecretBallotRules {
         return decision;
     }
 
-    private static void checkCommit(CallContext context, CommitBallot commit, Decision decision) {
+    private static void checkCommit(CallContext context, QuorumProto.Commit commit, Decision decision) {
         // ledger.md, Secret ballots: commits are taken until the commit deadline
         if (decision.status(context.time()) != Status.COMMITTING) {
             throw QuorumFailures.TOO_LATE.reject();
         }
-        VoteRules.elector(context, decision, commit.instanceId());
-        if (VoteRules.hasVoted(context, decision, commit.instanceId())) {
-            throw QuorumFailures.ALREADY_COMMITTED.reject(commit.instanceId());
+        VoteRules.elector(context, decision, commit.getInstanceId());
+        if (VoteRules.hasVoted(context, decision, commit.getInstanceId())) {
+            throw QuorumFailures.ALREADY_COMMITTED.reject(commit.getInstanceId());
         }
         // ledger.md, Secret ballots: an open electorate is the first N to commit
         int total = decision.rules().totalInstances();
@@ -93,21 +100,25 @@ final class SecretBallotRules {
     }
 
     /** Returns the commitment that is revealed. */
-    private static QuorumProto.Ballot checkReveal(CallContext context, RevealBallot reveal, Decision decision) {
+    private static QuorumProto.Ballot checkReveal(CallContext context, QuorumProto.Reveal reveal, Decision decision) {
         if (decision.status(context.time()) != Status.REVEALING) {
             throw QuorumFailures.REVEAL_TOO_EARLY.reject();
         }
-        QuorumProto.Ballot ballot = Decisions.ballot(context, decision, reveal.instanceId())
-                .orElseThrow(() -> QuorumFailures.NO_COMMITMENT.reject(reveal.instanceId()));
+        QuorumProto.Ballot ballot = Decisions.ballot(context, decision, reveal.getInstanceId())
+                .orElseThrow(() -> QuorumFailures.NO_COMMITMENT.reject(reveal.getInstanceId()));
         if (ballot.hasCounted()) {
-            throw QuorumFailures.ALREADY_REVEALED.reject(reveal.instanceId());
+            throw QuorumFailures.ALREADY_REVEALED.reject(reveal.getInstanceId());
         }
         // chain-restart.md, What a restart keeps: a commitment from before the restart names the old chain
         if (Stream.concat(Stream.of(context.chain()), context.previousChain().stream())
-                .map(chain ->
-                        Commitment.of(chain, reveal.decision(), reveal.instanceId(), reveal.value(), reveal.nonce()))
+                .map(chain -> Commitment.of(
+                        chain,
+                        reveal.getDecision(),
+                        reveal.getInstanceId(),
+                        reveal.getValue(),
+                        Bytes.of(reveal.getNonce().toByteArray())))
                 .noneMatch(Hash.of(ballot.getCommitment().toByteArray())::equals)) {
-            throw QuorumFailures.INVALID_REVEAL.reject(reveal.instanceId());
+            throw QuorumFailures.INVALID_REVEAL.reject(reveal.getInstanceId());
         }
         return ballot;
     }

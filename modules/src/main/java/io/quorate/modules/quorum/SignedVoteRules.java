@@ -24,16 +24,17 @@ import java.util.Optional;
 final class SignedVoteRules {
     private SignedVoteRules() {}
 
-    static QuorumResult cast(CallContext context, QuorumOperation.CastSignedVote vote) {
-        String voter = vote.instanceId();
-        PublicKey key = requireActiveKey(context, voter, vote.signature());
+    static QuorumProto.Result.Voted cast(CallContext context, QuorumProto.SignedVote vote) {
+        String voter = vote.getInstanceId();
+        VoteSignature signature = VoteSignature.of(vote.getSignature());
+        PublicKey key = requireActiveKey(context, voter, signature);
         // The voter's member pays for the ballot, so no other member may decide that it is stored.
         if (!context.member().equals(InstanceRules.member(voter))) {
             throw QuorumFailures.FOREIGN_VOTER.reject(voter, InstanceRules.member(voter));
         }
-        Decision decision = signedDecision(context, vote.decision());
+        Decision decision = signedDecision(context, vote.getDecision());
         Request request = request(context, decision);
-        if (!request.allows(vote.value())) {
+        if (!request.allows(vote.getValue())) {
             throw QuorumFailures.APPROVE_OR_REJECT.reject();
         }
         if (!decision.takesSignedVotes(context.time())) {
@@ -43,31 +44,35 @@ final class SignedVoteRules {
         if (VoteRules.hasVoted(context, decision, voter)) {
             throw QuorumFailures.ALREADY_VOTED.reject(voter);
         }
-        VoteStatement statement =
-                VoteStatement.vote(context.chain(), decision.topic(), request, voter, vote.value(), vote.comment());
-        requireSigned(context, statement, vote.signature());
+        VoteStatement statement = VoteStatement.vote(
+                context.chain(), decision.topic(), request, voter, vote.getValue(), vote.getComment());
+        requireSigned(context, statement, signature);
         Quotas.charge(
                 context,
                 0,
-                Charges.of(voter, vote.value())
-                        + Charges.ofSigned(vote.signature().toProto(), vote.comment()));
+                Charges.of(voter, vote.getValue()) + Charges.ofSigned(signature.toProto(), vote.getComment()));
 
-        Decision voted = new SignedDecisionWriter(context).cast(decision, elector, key, statement, vote.signature());
+        Decision voted = new SignedDecisionWriter(context).cast(decision, elector, key, statement, signature);
         boolean late = decision.closing().isPresent();
         Decision after = settle(
-                context, voted, QuorumEvents.VOTE_CAST, "instanceId", voter, "value", vote.value(), "late", "" + late);
-        return new QuorumResult.Voted(
-                after.topic(),
-                after.voteCount(),
-                after.rules().required(),
-                after.status(context.time()),
-                late ? Optional.empty() : after.result(context.time()));
+                context,
+                voted,
+                QuorumEvents.VOTE_CAST,
+                "instanceId",
+                voter,
+                "value",
+                vote.getValue(),
+                "late",
+                "" + late);
+        QuorumProto.Result.Voted result = VoteRules.voted(context, after);
+        return late ? result.toBuilder().clearResult().build() : result;
     }
 
     /** Charges no quota, since the vote has paid for its withdrawal. Nothing may keep a voter from withdrawing. */
-    static QuorumResult withdraw(CallContext context, QuorumOperation.WithdrawVote withdrawal) {
-        String voter = withdrawal.instanceId();
-        Optional<VoteSignature> signature = withdrawal.signature();
+    static QuorumProto.Result.Withdrawn withdraw(CallContext context, QuorumProto.Withdraw withdrawal) {
+        String voter = withdrawal.getInstanceId();
+        Optional<VoteSignature> signature =
+                withdrawal.hasSignature() ? Optional.of(VoteSignature.of(withdrawal.getSignature())) : Optional.empty();
         if (signature.isPresent()) {
             // Neither the voter's member, by revoking the key, nor a quorum, by expelling that member, can lock a vote
             // in.
@@ -80,7 +85,7 @@ final class SignedVoteRules {
                 throw QuorumFailures.NOT_VOTERS_OPERATOR.reject(member);
             }
         }
-        Decision decision = signedDecision(context, withdrawal.decision());
+        Decision decision = signedDecision(context, withdrawal.getDecision());
         if (decision.pruned()) {
             throw QuorumFailures.ALREADY_PRUNED.reject();
         }
@@ -93,7 +98,11 @@ final class SignedVoteRules {
             requireSigned(
                     context,
                     VoteStatement.withdrawal(
-                            context.chain(), decision.topic(), request(context, decision), voter, withdrawal.comment()),
+                            context.chain(),
+                            decision.topic(),
+                            request(context, decision),
+                            voter,
+                            withdrawal.getComment()),
                     signature.get());
         }
 
@@ -103,16 +112,21 @@ final class SignedVoteRules {
                 .withdraw(
                         decision,
                         voter,
-                        new SignedBallot.Withdrawal(cause, context.time(), withdrawal.comment(), open));
+                        new SignedBallot.Withdrawal(cause, context.time(), withdrawal.getComment(), open));
         Decision after =
                 settle(context, decision, QuorumEvents.VOTE_WITHDRAWN, "instanceId", voter, "cause", cause.name());
-        return new QuorumResult.Withdrawn(after.topic(), after.voteCount(), after.status(context.time()));
+        return QuorumProto.Result.Withdrawn.newBuilder()
+                .setDecision(after.topic())
+                .setVoteCount(after.voteCount())
+                .setStatus(
+                        QuorumProto.Status.valueOf(after.status(context.time()).name()))
+                .build();
     }
 
     private static boolean isByKeyOfVote(
-            CallContext context, QuorumOperation.WithdrawVote withdrawal, VoteSignature signature) {
-        return Decisions.find(context, withdrawal.decision())
-                .flatMap(decision -> Decisions.ballot(context, decision, withdrawal.instanceId()))
+            CallContext context, QuorumProto.Withdraw withdrawal, VoteSignature signature) {
+        return Decisions.find(context, withdrawal.getDecision())
+                .flatMap(decision -> Decisions.ballot(context, decision, withdrawal.getInstanceId()))
                 .filter(QuorumProto.Ballot::hasSigned)
                 .filter(ballot -> VoteSignature.of(ballot.getSigned().getSignature())
                         .key()

@@ -18,8 +18,8 @@ final class Texts {
     // ledger.md, Decisions: a topic is 1-128 characters
     static String topic(String topic) {
         int characters = topic.codePointCount(0, topic.length());
-        if (characters < 1 || characters > QuorumOperation.MAX_TOPIC_CHARACTERS || hasControls(topic)) {
-            throw new IllegalArgumentException("a decision's topic is 1 to " + QuorumOperation.MAX_TOPIC_CHARACTERS
+        if (characters < 1 || characters > QuorumCalls.MAX_TOPIC_CHARACTERS || hasControls(topic)) {
+            throw new IllegalArgumentException("a decision's topic is 1 to " + QuorumCalls.MAX_TOPIC_CHARACTERS
                     + " characters, none of them a control character");
         }
         Encoding.utf8(topic);
@@ -28,9 +28,9 @@ final class Texts {
 
     static String voteValue(String value) {
         int length = Encoding.utf8(value).length;
-        if (length < 1 || length > QuorumOperation.MAX_VOTE_BYTES) {
+        if (length < 1 || length > QuorumCalls.MAX_VOTE_BYTES) {
             throw new IllegalArgumentException(
-                    "a vote's value is 1 to " + QuorumOperation.MAX_VOTE_BYTES + " bytes, not " + length);
+                    "a vote's value is 1 to " + QuorumCalls.MAX_VOTE_BYTES + " bytes, not " + length);
         }
         return value;
     }

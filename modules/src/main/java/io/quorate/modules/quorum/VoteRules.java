@@ -8,7 +8,7 @@ import io.quorate.modules.decisions.DecisionWriter;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Electorate;
-import io.quorate.modules.quorum.QuorumOperation.CastVote;
+import io.quorate.modules.proto.QuorumProto;
 import java.util.Optional;
 
 /**
@@ -18,55 +18,63 @@ import java.util.Optional;
 final class VoteRules {
     private VoteRules() {}
 
-    static QuorumResult cast(CallContext context, CastVote vote) {
-        Optional<Decision> known = Decisions.find(context, vote.decision());
+    static QuorumProto.Result.Voted cast(CallContext context, QuorumProto.Vote vote) {
+        Optional<Decision> known = Decisions.find(context, vote.getDecision());
         check(context, vote, known);
         charge(context, vote, known.isEmpty());
         // ledger.md, Transactions: a first vote opens a decision with the defaults
         Decision decision = known.orElseGet(
-                () -> OpeningRules.open(context, vote.decision(), DecisionRules.ofFirst(totalOf(vote))));
+                () -> OpeningRules.open(context, vote.getDecision(), DecisionRules.ofFirst(totalOf(vote))));
         Decision counted = new DecisionWriter(context)
                 .cast(
                         decision,
-                        elector(context, decision, vote.instanceId()),
+                        elector(context, decision, vote.getInstanceId()),
                         context.sender(),
-                        vote.value(),
+                        vote.getValue(),
                         Origins.of(context));
-        return counted(context, counted, vote.instanceId(), vote.value(), known.isEmpty() && opensAndCloses(vote));
+        return counted(
+                context, counted, vote.getInstanceId(), vote.getValue(), known.isEmpty() && opensAndCloses(vote));
     }
 
     /** Emits the event of a counted vote and closes the decision if the vote settles it. */
-    static QuorumResult counted(
+    static QuorumProto.Result.Voted counted(
             CallContext context, Decision counted, String instance, String value, boolean uncharged) {
         QuorumEvents.emit(context, QuorumEvents.VOTE_CAST, counted, "instanceId", instance, "value", value);
         Decision after = new DecisionEnd(context).settle(counted, uncharged);
-        return new QuorumResult.Voted(
-                after.topic(),
-                after.voteCount(),
-                after.rules().required(),
-                after.status(context.time()),
-                after.result(context.time()));
+        return voted(context, after);
     }
 
-    private static void check(CallContext context, CastVote vote, Optional<Decision> decision) {
-        InstanceRules.checkOwner(context, vote.instanceId());
-        vote.totalInstances().filter(total -> !Electorate.isSize(total)).ifPresent(total -> {
-            throw QuorumFailures.INVALID_TOTAL.reject(total);
-        });
+    /** The result of a vote that has left the decision in this state. */
+    static QuorumProto.Result.Voted voted(CallContext context, Decision after) {
+        QuorumProto.Result.Voted.Builder voted = QuorumProto.Result.Voted.newBuilder()
+                .setDecision(after.topic())
+                .setVoteCount(after.voteCount())
+                .setStatus(
+                        QuorumProto.Status.valueOf(after.status(context.time()).name()))
+                .setQuorum(after.rules().required());
+        after.result(context.time()).ifPresent(voted::setResult);
+        return voted.build();
+    }
+
+    private static void check(CallContext context, QuorumProto.Vote vote, Optional<Decision> decision) {
+        InstanceRules.checkOwner(context, vote.getInstanceId());
+        if (vote.hasTotalInstances() && !Electorate.isSize(vote.getTotalInstances())) {
+            throw QuorumFailures.INVALID_TOTAL.reject(vote.getTotalInstances());
+        }
         decision.ifPresentOrElse(opened -> checkOpened(context, vote, opened), () -> checkFirst(context, vote));
     }
 
     // members.md, Names: only its member creates a topic
-    private static void checkFirst(CallContext context, CastVote vote) {
-        if (!Topics.mayOpen(context, vote.decision())) {
+    private static void checkFirst(CallContext context, QuorumProto.Vote vote) {
+        if (!Topics.mayOpen(context, vote.getDecision())) {
             throw QuorumFailures.NOT_OPENED_YET.reject();
         }
     }
 
-    private static void checkOpened(CallContext context, CastVote vote, Decision decision) {
+    private static void checkOpened(CallContext context, QuorumProto.Vote vote, Decision decision) {
         // ledger.md, Decisions: a later, different total fails; an omitted one agrees with what is fixed
         int fixed = decision.rules().totalInstances();
-        if (vote.totalInstances().filter(total -> total != fixed).isPresent()) {
+        if (vote.hasTotalInstances() && vote.getTotalInstances() != fixed) {
             throw QuorumFailures.OTHER_TOTAL.reject(fixed);
         }
         if (decision.rules().isSecret()) {
@@ -76,9 +84,9 @@ final class VoteRules {
             throw QuorumFailures.DECISION_IS_SIGNED.reject();
         }
         checkTakesVotes(context, decision);
-        elector(context, decision, vote.instanceId());
-        if (hasVoted(context, decision, vote.instanceId())) {
-            throw QuorumFailures.ALREADY_VOTED.reject(vote.instanceId());
+        elector(context, decision, vote.getInstanceId());
+        if (hasVoted(context, decision, vote.getInstanceId())) {
+            throw QuorumFailures.ALREADY_VOTED.reject(vote.getInstanceId());
         }
     }
 
@@ -100,18 +108,18 @@ final class VoteRules {
                         : QuorumFailures.NOT_OPENERS_INSTANCE.reject(instance));
     }
 
-    private static void charge(CallContext context, CastVote vote, boolean opens) {
-        long bytes = Charges.of(vote.instanceId(), vote.value()) + (opens ? Charges.of(vote.decision()) : 0);
+    private static void charge(CallContext context, QuorumProto.Vote vote, boolean opens) {
+        long bytes = Charges.of(vote.getInstanceId(), vote.getValue()) + (opens ? Charges.of(vote.getDecision()) : 0);
 
         Quotas.charge(context, opens && !opensAndCloses(vote) ? 1 : 0, bytes);
     }
 
     /** The first vote on a decision with one elector also closes it, so it never counts as open. */
-    private static boolean opensAndCloses(CastVote vote) {
+    private static boolean opensAndCloses(QuorumProto.Vote vote) {
         return totalOf(vote) == 1;
     }
 
-    private static int totalOf(CastVote vote) {
-        return vote.totalInstances().orElse(DecisionRules.DEFAULT_TOTAL);
+    private static int totalOf(QuorumProto.Vote vote) {
+        return vote.hasTotalInstances() ? vote.getTotalInstances() : DecisionRules.DEFAULT_TOTAL;
     }
 }

@@ -59,7 +59,7 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
 
     @Override
     public void check(Call call) {
-        KvOperation.of(call);
+        KvCalls.check(call);
     }
 
     /** Refuses nothing. It reads the entries that execution will need, so that the node has them in its cache. */

@@ -2,7 +2,7 @@ package io.quorate.node.cluster;
 
 import io.quorate.chain.module.Operation;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
@@ -17,7 +17,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 
@@ -86,7 +85,7 @@ public final class ClusterNode implements AutoCloseable {
 
     /** Writes a value under a key in the member's namespace. Completes like {@link #submit(Transaction)}. */
     public CompletableFuture<FinalTransaction> write(String key, String value) {
-        return submit(new KvOperation.PutValue(name() + "/" + key, Bytes.ofText(value), Optional.empty()));
+        return submit(KvCalls.put(name() + "/" + key, Bytes.ofText(value)));
     }
 
     /** Signs an operation with the member's operator key. Completes like {@link #submit(Transaction)}. */

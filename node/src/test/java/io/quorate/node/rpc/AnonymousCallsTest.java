@@ -7,7 +7,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Origin;
 import io.quorate.node.rpc.access.Rights;
@@ -179,7 +179,7 @@ class AnonymousCallsTest {
     /** A transaction of a little more than 32 KiB. */
     private static Transaction transaction(RpcHarness rpc, int salt) {
         Signer signer = DevelopmentKeys.BOB.operator().signer();
-        Operation put = new KvOperation.PutValue("k", Bytes.of(new byte[32 * 1024]), Optional.empty());
+        Operation put = KvCalls.put("k", Bytes.of(new byte[32 * 1024]));
         Transaction.Draft draft = new Transaction.Draft(
                 rpc.node.genesis().chain(),
                 signer.publicKey(),

@@ -7,7 +7,7 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.protocol.limits.Capacity;
@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +74,7 @@ class ConsistentReadsTest {
         BlockTime now = BlockTime.max(
                 new BlockTime(node.clock().millis()), node.consensus().head().time());
         return new TransactionBuilder(FakeNode.CHAIN, now.plus(Duration.ofMinutes(5)))
-                .add(new KvOperation.PutValue("alice/k", Bytes.ofText(value), Optional.empty()))
+                .add(KvCalls.put("alice/k", Bytes.ofText(value)))
                 .sign(DevelopmentKeys.ALICE.operator().signer());
     }
 

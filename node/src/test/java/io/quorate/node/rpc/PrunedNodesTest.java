@@ -6,7 +6,7 @@ import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.types.BlockTime;
@@ -54,7 +54,7 @@ class PrunedNodesTest {
     private static Transaction value(ClusterNode node, Duration lifetime) {
         return new TransactionBuilder(
                         node.node().genesis().chain(), new BlockTime(System.currentTimeMillis() + lifetime.toMillis()))
-                .add(new KvOperation.PutValue("alice/k", Bytes.ofText("v"), Optional.empty()))
+                .add(KvCalls.put("alice/k", Bytes.ofText("v")))
                 .sign(node.node().keys().operator().signer());
     }
 

@@ -7,15 +7,15 @@ import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.ballots.Commitment;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.protocol.codec.StoredForms;
@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -65,7 +64,7 @@ class RpcMethodsTest {
     }
 
     private static Transaction transaction(String key) {
-        return signed(new KvOperation.PutValue("alice/" + key, Bytes.ofText("v"), Optional.empty()));
+        return signed(KvCalls.put("alice/" + key, Bytes.ofText("v")));
     }
 
     private static Transaction signed(Operation... operations) {
@@ -661,9 +660,9 @@ class RpcMethodsTest {
         JsonNode early = rpc.error("system.quorum.reveal", "['a','hidden','red','" + nonce(7) + "']");
         assertThat(early.get("code").intValue()).isEqualTo(-32008);
         assertThat(early.at("/data/waitMillis").longValue()).isBetween(1L, 60_000L);
-        Operation reveal = new QuorumOperation.RevealBallot(
+        Operation reveal = QuorumCalls.reveal(
                 "alice/a", "hidden", "red", Bytes.of(HexFormat.of().parseHex(nonce(7))));
-        JsonNode own = rpc.error("tx.submit", "['" + hex(signed(new StakingOperation.Leave(), reveal)) + "']");
+        JsonNode own = rpc.error("tx.submit", "['" + hex(signed(StakingCalls.leave(), reveal)) + "']");
         assertThat(own.get("code").intValue()).as("signed by the client").isEqualTo(-32008);
         assertThat(rpc.node.submitted()).as("nothing was sent").hasSize(submitted);
 
@@ -688,7 +687,7 @@ class RpcMethodsTest {
     void aRevealForAnUnknownDecisionIsRefused() {
         rpc.result("system.register", "['a']");
         int submitted = rpc.node.submitted().size();
-        Operation reveal = new QuorumOperation.RevealBallot(
+        Operation reveal = QuorumCalls.reveal(
                 "alice/a", "elsewhere", "red", Bytes.of(HexFormat.of().parseHex(nonce(7))));
         for (JsonNode error : List.of(
                 rpc.error("system.quorum.reveal", "['a','elsewhere','red','" + nonce(7) + "']"),

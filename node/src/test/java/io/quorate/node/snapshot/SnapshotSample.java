@@ -13,7 +13,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -50,7 +50,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -90,8 +89,8 @@ final class SnapshotSample {
         state.apply(first.changes());
         List<byte[]> operations = Stream.iterate(0, number -> number + 1)
                 .limit(VALUES)
-                .map(number -> new KvOperation.PutValue("alice/key" + number, Bytes.ofText("value"), Optional.empty())
-                        .encode())
+                .map(number ->
+                        KvCalls.put("alice/key" + number, Bytes.ofText("value")).encode())
                 .toList();
         Transaction transaction = new Transaction.Draft(
                         genesis.chain(),

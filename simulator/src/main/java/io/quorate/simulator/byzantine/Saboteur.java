@@ -1,6 +1,6 @@
 package io.quorate.simulator.byzantine;
 
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -39,7 +39,7 @@ final class Saboteur implements Adversary {
     private static final int REQUESTS_PER_TICK = 4;
     private static final int COSTLY_TRANSACTIONS = 35;
     private static final long NULLIFY_DELAY_MICROS = 50_000;
-    private static final byte[] PUT = new KvOperation.PutValue("key", Bytes.ofText("x"), Optional.empty()).encode();
+    private static final byte[] PUT = KvCalls.put("key", Bytes.ofText("x")).encode();
 
     private enum Tactic {
         /** Gives its blocks to all but the victim, and serves the victim none. */
@@ -286,8 +286,7 @@ final class Saboteur implements Adversary {
 
     private Transaction manyWrites(AdversaryContext self, BlockTime expiry) {
         byte[][] puts = IntStream.range(0, Transaction.MAX_OPERATIONS)
-                .mapToObj(key -> new KvOperation.PutValue(
-                                "node-" + self.self() + "/" + key, Bytes.ofText("" + salt), Optional.empty())
+                .mapToObj(key -> KvCalls.put("node-" + self.self() + "/" + key, Bytes.ofText("" + salt))
                         .encode())
                 .toArray(byte[][]::new);
         return self.transaction(salt++, expiry, puts);

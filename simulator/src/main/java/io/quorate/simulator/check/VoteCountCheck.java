@@ -9,10 +9,10 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.Commitment;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumModule;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumResult;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -54,9 +54,12 @@ final class VoteCountCheck {
                             QuorumModule.NAME, transaction.operations().get(part))) {
                         add(
                                 transaction.sender(),
-                                BuiltInModules.operation(
-                                        transaction.operations().get(part)),
-                                BuiltInModules.result(ok.results().get(part)));
+                                (QuorumProto.Call) BuiltInModules.operation(
+                                                transaction.operations().get(part))
+                                        .call(),
+                                Result.decode(
+                                        QuorumProto.Result.getDefaultInstance(),
+                                        ok.results().get(part)));
                     } else if (Operation.isFor(
                             Members.MODULE, transaction.operations().get(part))) {
                         changeInstance(transaction.operations().get(part));
@@ -80,47 +83,62 @@ final class VoteCountCheck {
         }
     }
 
-    private void add(PublicKey sender, Operation operation, Result result) {
-        if (operation instanceof QuorumOperation.OpenDecision open) {
+    private void add(PublicKey sender, QuorumProto.Call call, QuorumProto.Result result) {
+        if (call.hasOpen()) {
+            QuorumProto.Open open = call.getOpen();
             require(
-                    decisions.put(open.decision(), new Decision()) == null,
-                    "decision " + open.decision() + " opens twice");
-        } else if (operation instanceof QuorumOperation.CommitBallot commit) {
-            requireOwner(commit.instanceId(), sender);
+                    decisions.put(open.getDecision(), new Decision()) == null,
+                    "decision " + open.getDecision() + " opens twice");
+        } else if (call.hasCommit()) {
+            QuorumProto.Commit commit = call.getCommit();
+            requireOwner(commit.getInstanceId(), sender);
             require(
-                    decision(commit.decision()).commitments.put(commit.instanceId(), commit.commitment()) == null,
-                    commit.instanceId() + " commits twice on " + commit.decision());
-        } else if (operation instanceof QuorumOperation.RevealBallot reveal) {
-            Hash commitment =
-                    Commitment.of(chain, reveal.decision(), reveal.instanceId(), reveal.value(), reveal.nonce());
+                    decision(commit.getDecision())
+                                    .commitments
+                                    .put(
+                                            commit.getInstanceId(),
+                                            Hash.of(commit.getCommitment().toByteArray()))
+                            == null,
+                    commit.getInstanceId() + " commits twice on " + commit.getDecision());
+        } else if (call.hasReveal()) {
+            QuorumProto.Reveal reveal = call.getReveal();
+            Hash commitment = Commitment.of(
+                    chain,
+                    reveal.getDecision(),
+                    reveal.getInstanceId(),
+                    reveal.getValue(),
+                    Bytes.of(reveal.getNonce().toByteArray()));
             require(
                     Optional.of(commitment)
                             .equals(Optional.ofNullable(
-                                    decision(reveal.decision()).commitments.get(reveal.instanceId()))),
-                    reveal.instanceId() + " reveals on " + reveal.decision()
+                                    decision(reveal.getDecision()).commitments.get(reveal.getInstanceId()))),
+                    reveal.getInstanceId() + " reveals on " + reveal.getDecision()
                             + " a value that does not match its commitment");
-            count(sender, reveal.instanceId(), reveal.value(), (QuorumResult.Voted) result);
-        } else if (operation instanceof QuorumOperation.CastVote cast) {
-            count(sender, cast.instanceId(), cast.value(), (QuorumResult.Voted) result);
+            count(sender, reveal.getInstanceId(), reveal.getValue(), result.getVoted());
+        } else if (call.hasVote()) {
+            QuorumProto.Vote cast = call.getVote();
+            count(sender, cast.getInstanceId(), cast.getValue(), result.getVoted());
         }
     }
 
-    private void count(PublicKey sender, String instance, String value, QuorumResult.Voted result) {
+    private void count(PublicKey sender, String instance, String value, QuorumProto.Result.Voted result) {
         requireOwner(instance, sender);
-        Decision decision = decision(result.decision());
-        require(decision.decided.isEmpty(), "a vote on " + result.decision() + " was counted after the decision");
+        Decision decision = decision(result.getDecision());
+        require(decision.decided.isEmpty(), "a vote on " + result.getDecision() + " was counted after the decision");
         require(
                 decision.votes.put(instance, value) == null,
-                instance + " votes twice on " + result.decision() + ", and both count");
+                instance + " votes twice on " + result.getDecision() + ", and both count");
         require(
-                decision.votes.size() == result.voteCount(),
-                decision.votes.size() + " votes on " + result.decision() + " are reported as " + result.voteCount());
-        result.finalDecision().ifPresent(decided -> {
+                decision.votes.size() == result.getVoteCount(),
+                decision.votes.size() + " votes on " + result.getDecision() + " are reported as "
+                        + result.getVoteCount());
+        if (result.hasResult()) {
+            String decided = result.getResult();
             require(
                     decision.votes.containsValue(decided),
-                    result.decision() + " is decided for a value that nobody voted for");
+                    result.getDecision() + " is decided for a value that nobody voted for");
             decision.decided.add(decided);
-        });
+        }
     }
 
     /** The state of a decision. A first vote opens a decision if nobody did before. */

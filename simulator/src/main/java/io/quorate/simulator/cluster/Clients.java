@@ -8,8 +8,8 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.values.KvOperation;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
@@ -221,8 +221,7 @@ final class Clients {
         // The same voter may vote twice, for different values.
         return transaction(
                 voters.get(voter),
-                new QuorumOperation.CastVote(
-                        instance(voter), topic, random.below(4) == 0 ? "no" : "yes", Optional.of(VOTERS)));
+                QuorumCalls.vote(instance(voter), topic, random.below(4) == 0 ? "no" : "yes", Optional.of(VOTERS)));
     }
 
     private Transaction expiring(long inMillis) {
@@ -285,7 +284,7 @@ final class Clients {
     }
 
     static Operation put(String key, String value) {
-        return new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty());
+        return KvCalls.put(key, Bytes.ofText(value));
     }
 
     Transaction transaction(Signer sender, Operation... operations) {

@@ -2,10 +2,9 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
-import io.quorate.modules.BuiltInModules;
+import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvFailures;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.modules.values.KvResult;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -103,14 +102,14 @@ final class StoreClient {
 
     private static Operation operation(String key, Request request) {
         if (request instanceof Request.Put put) {
-            Optional<KvOperation.Expected> expected = put.expected() instanceof Expected.Value value
-                    ? Optional.of(new KvOperation.Expected.Present(bytes(value.value())))
-                    : put.expected() instanceof Expected.Nothing
-                            ? Optional.of(new KvOperation.Expected.Absent())
-                            : Optional.empty();
-            return new KvOperation.PutValue(key, bytes(put.value()), expected);
+            if (put.expected() instanceof Expected.Value value) {
+                return KvCalls.putIfEqual(key, bytes(put.value()), bytes(value.value()));
+            }
+            return put.expected() instanceof Expected.Nothing
+                    ? KvCalls.putIfAbsent(key, bytes(put.value()))
+                    : KvCalls.put(key, bytes(put.value()));
         }
-        return new KvOperation.DeleteValue(key, Optional.empty());
+        return KvCalls.delete(key);
     }
 
     private static Bytes bytes(String text) {
@@ -140,8 +139,9 @@ final class StoreClient {
 
     private static Response response(TransactionResult executed) {
         if (executed instanceof TransactionResult.Ok ok) {
-            Result result = BuiltInModules.result(ok.results().get(0));
-            return result instanceof KvResult.Put put && put.created() ? Response.CREATED : Response.DONE;
+            KvProto.Result result = Result.decode(
+                    KvProto.Result.getDefaultInstance(), ok.results().get(0));
+            return result.hasCreated() ? Response.CREATED : Response.DONE;
         }
         String code = ((TransactionResult.Failed) executed).code();
         if (code.equals(KvFailures.OTHER_VALUE.code())) {

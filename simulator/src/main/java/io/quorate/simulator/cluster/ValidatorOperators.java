@@ -3,7 +3,7 @@ package io.quorate.simulator.cluster;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.Signer;
@@ -32,7 +32,7 @@ final class ValidatorOperators {
                     world.scenario().faulty().stream()
                             .map(ByzantineValidator::node)
                             .filter(this::isJailed)
-                            .forEach(validator -> submit(validator, new StakingOperation.Unjail()));
+                            .forEach(validator -> submit(validator, StakingCalls.unjail()));
                     start();
                 }
             });
@@ -58,7 +58,7 @@ final class ValidatorOperators {
     Operation joining(int validator) {
         Signer signer = world.keys().of(validator).first();
         byte[] statement = KeyProofs.join(chain(), world.keys().account(validator), signer.publicKey());
-        return new StakingOperation.Join(signer.publicKey(), signer.sign(statement));
+        return StakingCalls.join(signer.publicKey(), signer.sign(statement));
     }
 
     void rotate(int validator) {
@@ -66,9 +66,7 @@ final class ValidatorOperators {
         Signer later = world.keys().of(validator).later();
         byte[] statement =
                 KeyProofs.rotation(chain(), world.keys().account(validator), old.publicKey(), later.publicKey());
-        submit(
-                validator,
-                new StakingOperation.RotateKey(later.publicKey(), old.sign(statement), later.sign(statement)));
+        submit(validator, StakingCalls.rotateKey(later.publicKey(), old.sign(statement), later.sign(statement)));
     }
 
     private ChainId chain() {

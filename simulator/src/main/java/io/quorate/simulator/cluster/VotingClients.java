@@ -8,7 +8,7 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
@@ -63,7 +63,7 @@ final class VotingClients {
         Decision decision = random.pick(decisions);
         int voter = random.below(voters.size());
         if (random.happens(0.05)) {
-            submit(random.below(voters.size()), new QuorumOperation.PruneDecision(decision.name()));
+            submit(random.below(voters.size()), QuorumCalls.prune(decision.name()));
         } else if (decision.isSecret()) {
             ballot(decision, voter);
         } else {
@@ -80,7 +80,7 @@ final class VotingClients {
         if (decisions.size() > MAX_DECISIONS) {
             decisions.remove(0);
         }
-        submit(random.below(voters.size()), new QuorumOperation.OpenDecision(decision.name(), decision.rules()));
+        submit(random.below(voters.size()), QuorumCalls.open(decision.name(), decision.rules()));
     }
 
     private DecisionRules rules() {
@@ -110,7 +110,7 @@ final class VotingClients {
     private void vote(Decision decision, int voter, String value) {
         Optional<Integer> total =
                 random.happens(0.1) ? Optional.of(random.between(1, voters.size())) : Optional.empty();
-        submit(voter, new QuorumOperation.CastVote(clients.instance(voter), decision.name(), value, total));
+        submit(voter, QuorumCalls.vote(clients.instance(voter), decision.name(), value, total));
     }
 
     /**
@@ -124,12 +124,12 @@ final class VotingClients {
         if (random.happens(0.5)) {
             submit(
                     voter,
-                    new QuorumOperation.CommitBallot(
+                    QuorumCalls.commit(
                             instance,
                             decision.name(),
                             Commitment.of(world.genesis().chain(), decision.name(), instance, value, nonce)));
         } else {
-            submit(voter, new QuorumOperation.RevealBallot(instance, decision.name(), value, nonce));
+            submit(voter, QuorumCalls.reveal(instance, decision.name(), value, nonce));
         }
     }
 

@@ -2,8 +2,8 @@ package io.quorate.simulator.report;
 
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.BuiltInModules;
+import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvModule;
-import io.quorate.modules.values.KvOperation;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
@@ -367,8 +367,9 @@ public final class Narrator implements RunObserver {
             for (byte[] operation : transaction.operations()) {
                 if (words.size() < MAX_VALUES
                         && Operation.isFor(KvModule.NAME, operation)
-                        && BuiltInModules.operation(operation) instanceof KvOperation.PutValue put) {
-                    words.add(put.value().toText());
+                        && BuiltInModules.operation(operation).call() instanceof KvProto.Call call
+                        && call.hasPut()) {
+                    words.add(call.getPut().getValue().toStringUtf8());
                 }
             }
         }

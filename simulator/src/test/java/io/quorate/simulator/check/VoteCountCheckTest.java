@@ -13,10 +13,10 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.ballots.Commitment;
-import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.DecisionRules;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumResult;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.quorum.QuorumModule;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -76,12 +76,30 @@ class VoteCountCheckTest {
     }
 
     private static Operation cast(String instance, String value) {
-        return new QuorumOperation.CastVote(instance, "tea", value, Optional.empty());
+        return QuorumCalls.vote(instance, "tea", value, Optional.empty());
     }
 
     private static Result voted(int count, Optional<String> decided) {
-        Decision.Status status = decided.isPresent() ? Decision.Status.DECIDED : Decision.Status.OPEN;
-        return new QuorumResult.Voted("tea", count, 2, status, decided);
+        QuorumProto.Result.Voted.Builder voted = QuorumProto.Result.Voted.newBuilder()
+                .setDecision("tea")
+                .setVoteCount(count)
+                .setQuorum(2);
+        decided.ifPresent(value -> voted.setStatus(QuorumProto.Status.DECIDED).setResult(value));
+        return Result.of(
+                QuorumModule.NAME,
+                QuorumProto.Result.newBuilder().setVoted(voted).build());
+    }
+
+    private static Result opened() {
+        QuorumProto.Result.Builder result = QuorumProto.Result.newBuilder();
+        result.getOpenedBuilder().setDecision("tea").setTotalInstances(2).setQuorum(2);
+        return Result.of(QuorumModule.NAME, result.build());
+    }
+
+    private static Result committed(int count) {
+        QuorumProto.Result.Builder result = QuorumProto.Result.newBuilder();
+        result.getCommittedBuilder().setDecision("tea").setCommitCount(count);
+        return Result.of(QuorumModule.NAME, result.build());
     }
 
     @BeforeEach
@@ -130,25 +148,19 @@ class VoteCountCheckTest {
     @Test
     void aDecisionThatOpensTwiceIsFound() {
         DecisionRules rules = DecisionRules.ofFirst(2);
-        done(ann, new QuorumOperation.OpenDecision("tea", rules), new QuorumResult.Opened("tea", 2, 2));
-        assertThatThrownBy(() ->
-                        done(ben, new QuorumOperation.OpenDecision("tea", rules), new QuorumResult.Opened("tea", 2, 2)))
+        done(ann, QuorumCalls.open("tea", rules), opened());
+        assertThatThrownBy(() -> done(ben, QuorumCalls.open("tea", rules), opened()))
                 .hasMessageContaining("opens twice");
     }
 
     @Test
     void aRevealThatDiffersFromItsCommitmentIsFound() {
         Hash commitment = Commitment.of(CHAIN, "tea", "acme/a", "yes", NONCE);
-        done(ann, new QuorumOperation.CommitBallot("acme/a", "tea", commitment), new QuorumResult.Committed("tea", 1));
-        assertThatThrownBy(() -> done(
-                        ann,
-                        new QuorumOperation.RevealBallot("acme/a", "tea", "no", NONCE),
-                        voted(1, Optional.empty())))
+        done(ann, QuorumCalls.commit("acme/a", "tea", commitment), committed(1));
+        assertThatThrownBy(
+                        () -> done(ann, QuorumCalls.reveal("acme/a", "tea", "no", NONCE), voted(1, Optional.empty())))
                 .hasMessageContaining("does not match its commitment");
-        assertThatThrownBy(() -> done(
-                        ann,
-                        new QuorumOperation.CommitBallot("acme/a", "tea", commitment),
-                        new QuorumResult.Committed("tea", 2)))
+        assertThatThrownBy(() -> done(ann, QuorumCalls.commit("acme/a", "tea", commitment), committed(2)))
                 .hasMessageContaining("commits twice");
     }
 }

@@ -15,7 +15,7 @@ import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.decisions.SignedDecisions;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
@@ -94,8 +94,7 @@ record ApprovalMethods(
         String topic = topic(decision);
         String remark = comment(comment);
         VoteSignature signed = signature(signature);
-        Operation vote = Arguments.valid(
-                "value", () -> new QuorumOperation.CastSignedVote(instance, topic, value, remark, signed));
+        Operation vote = Arguments.valid("value", () -> QuorumCalls.signedVote(instance, topic, value, remark, signed));
         return relayed(instance, topic, vote, call.caller());
     }
 
@@ -117,7 +116,7 @@ record ApprovalMethods(
         String instance = CommonFields.instance(names, instanceId);
         String topic = topic(decision);
         Operation withdrawal =
-                new QuorumOperation.WithdrawVote(instance, topic, comment(comment), Optional.of(signature(signature)));
+                QuorumCalls.withdraw(instance, topic, comment(comment), Optional.of(signature(signature)));
         return relayed(instance, topic, withdrawal, call.caller());
     }
 
@@ -131,7 +130,7 @@ record ApprovalMethods(
             Arguments call)
             throws RpcException {
         String topic = topic(decision);
-        Operation withdrawal = new QuorumOperation.WithdrawVote(
+        Operation withdrawal = QuorumCalls.withdraw(
                 CommonFields.instance(names, instanceId), topic, comment(comment), Optional.empty());
         return sent(topic, withdrawal, call.caller());
     }
@@ -142,7 +141,7 @@ record ApprovalMethods(
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision, Arguments call)
             throws RpcException {
         String topic = topic(decision);
-        return sent(topic, new QuorumOperation.CancelDecision(topic), call.caller());
+        return sent(topic, QuorumCalls.cancel(topic), call.caller());
     }
 
     private CompletableFuture<RpcAnswer<Changed>> relayed(
@@ -156,8 +155,8 @@ record ApprovalMethods(
 
     private String topic(String decision) throws RpcException {
         String topic = names.requireTopic(decision);
-        return Arguments.valid("decision", () -> new QuorumOperation.CancelDecision(topic))
-                .decision();
+        var unused = Arguments.valid("decision", () -> QuorumCalls.cancel(topic));
+        return topic;
     }
 
     private static String comment(Optional<String> comment) throws RpcException {

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.builtin;
 
 import io.quorate.chain.module.Names;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.CallerNames;
@@ -10,7 +10,7 @@ import io.quorate.node.rpc.methods.CallerNames;
 final class CommonFields {
     static final String INSTANCE =
             "the instance: MEMBER/NAME, or NAME (1 to 64 of A-Z a-z 0-9 . _ -) for this node's member";
-    static final int MAX_INSTANCE = QuorumOperation.MAX_INSTANCE_ID_CHARACTERS;
+    static final int MAX_INSTANCE = QuorumCalls.MAX_INSTANCE_ID_CHARACTERS;
     static final String DECISION =
             "the decision's topic: MEMBER/NAME, or NAME for this node's member (on a development chain, NAME is shared by all members); 1 to 128 characters in all";
     static final String VALUE = "what the instance votes for: 1 to 4096 bytes of UTF-8";

@@ -14,7 +14,7 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.quorum.QuorumOperation;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
@@ -136,12 +136,11 @@ final class DecisionMethods {
                 () -> new DecisionRules(electorate, quorum, weighting, ballot));
         // Checks one parameter at a time, so that the error names the right one.
         String topic = names.requireTopic(opening.decision());
-        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
-        var unusedToo = Arguments.valid("instances", () -> new QuorumOperation.OpenDecision(topic, rules));
+        var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
+        var unusedToo = Arguments.valid("instances", () -> QuorumCalls.open(topic, rules));
         Operation operation = Arguments.valid(
                 "request",
-                () -> new QuorumOperation.OpenDecision(
-                        topic, rules, opening.request().map(RequestJson::toRequest)));
+                () -> QuorumCalls.open(topic, rules, opening.request().map(RequestJson::toRequest)));
         return calls.send(operator, operation, done -> done)
                 .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
     }
@@ -204,8 +203,7 @@ final class DecisionMethods {
             throws RpcException {
         String instance = CommonFields.instance(names, instanceId);
         String topic = names.requireTopic(decision);
-        Operation operation =
-                Arguments.valid("decision", () -> new QuorumOperation.CommitBallot(instance, topic, commitment));
+        Operation operation = Arguments.valid("decision", () -> QuorumCalls.commit(instance, topic, commitment));
         return calls.send(instances.prepare(instance, operation), done -> done)
                 .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
     }
@@ -234,9 +232,8 @@ final class DecisionMethods {
         // Checks one parameter at a time, so that the error names the right one.
         String instance = CommonFields.instance(names, instanceId);
         String topic = names.requireTopic(decision);
-        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
-        Operation operation =
-                Arguments.valid("value", () -> new QuorumOperation.RevealBallot(instance, topic, value, nonce));
+        var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
+        Operation operation = Arguments.valid("value", () -> QuorumCalls.reveal(instance, topic, value, nonce));
         gate.check(topic);
         return calls.send(instances.prepare(instance, operation), done -> done)
                 .thenCompose(sent -> changes.answer(topic, sent, call.caller()));

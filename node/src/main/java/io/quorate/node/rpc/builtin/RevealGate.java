@@ -8,8 +8,8 @@ import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Decisions;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumFailures;
-import io.quorate.modules.quorum.QuorumOperation;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;
@@ -38,8 +38,8 @@ final class RevealGate {
             } catch (IllegalArgumentException e) {
                 continue; // the ledger will refuse it with a better message
             }
-            if (operation instanceof QuorumOperation.RevealBallot reveal) {
-                check(reveal.decision());
+            if (operation.call() instanceof QuorumProto.Call call && call.hasReveal()) {
+                check(call.getReveal().getDecision());
             }
         }
     }

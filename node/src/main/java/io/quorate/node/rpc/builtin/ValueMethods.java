@@ -7,11 +7,12 @@ import io.quorate.api.rpc.BuiltInAnswers.Written;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.BuiltInQueries;
 import io.quorate.modules.BuiltInQueries.ValueView;
-import io.quorate.modules.values.KvOperation;
-import io.quorate.modules.values.KvResult;
+import io.quorate.modules.proto.KvProto;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
@@ -81,14 +82,17 @@ final class ValueMethods {
         String name = names.require("key", key);
         Bytes bytes = Bytes.of(value.getBytes(StandardCharsets.UTF_8));
         // Checks one parameter at a time, so that the error names the right one.
-        var unused = Arguments.valid("key", () -> new KvOperation.DeleteValue(name, Optional.empty()));
-        Operation operation = Arguments.valid("value", () -> new KvOperation.PutValue(name, bytes, Optional.empty()));
+        var unused = Arguments.valid("key", () -> KvCalls.delete(name));
+        Operation operation = Arguments.valid("value", () -> KvCalls.put(name, bytes));
         return calls.send(
                 operator,
                 operation,
                 done -> new Written(
                         name,
-                        ((KvResult.Put) KvResult.decode(done.result().toBytes())).created(),
+                        Result.decode(
+                                        KvProto.Result.getDefaultInstance(),
+                                        done.result().toBytes())
+                                .hasCreated(),
                         done.height(),
                         done.id()));
     }

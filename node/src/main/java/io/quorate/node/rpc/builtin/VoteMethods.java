@@ -10,9 +10,10 @@ import io.quorate.api.rpc.BuiltInAnswers.VoteOfBatch;
 import io.quorate.api.rpc.BuiltInAnswers.Voted;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.modules.decisions.Rules;
-import io.quorate.modules.quorum.QuorumOperation;
-import io.quorate.modules.quorum.QuorumResult;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;
@@ -98,9 +99,9 @@ final class VoteMethods {
         // Checks one parameter at a time, so that the error names the right one.
         String instance = CommonFields.instance(names, ballot.instanceId());
         String topic = names.requireTopic(ballot.decision());
-        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
+        var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
         Operation operation = Arguments.valid(
-                "value", () -> new QuorumOperation.CastVote(instance, topic, ballot.value(), ballot.totalInstances()));
+                "value", () -> QuorumCalls.vote(instance, topic, ballot.value(), ballot.totalInstances()));
         return instances.prepare(instance, operation);
     }
 
@@ -134,22 +135,22 @@ final class VoteMethods {
     }
 
     private static Voted votedOf(Outcome outcome) {
-        Optional<Executed> done = outcome instanceof Executed executed ? Optional.of(executed) : Optional.empty();
-        Optional<QuorumResult.Voted> vote = done.map(executed ->
-                (QuorumResult.Voted) QuorumResult.decode(executed.result().toBytes()));
-        Optional<String> reason = outcome instanceof Failed failed
-                ? Optional.of(failed.error().message())
-                : Optional.of(SignedCalls.OPEN_CIRCUIT).filter(text -> done.isEmpty());
+        if (outcome instanceof Executed done) {
+            QuorumProto.Result result = Result.decode(
+                    QuorumProto.Result.getDefaultInstance(), done.result().toBytes());
+            return Voted.of(result.getVoted(), done.height(), done.id());
+        }
+        String reason = outcome instanceof Failed failed ? failed.error().message() : SignedCalls.OPEN_CIRCUIT;
         return new Voted(
-                done.isPresent(),
-                vote.filter(QuorumResult.Voted::quorumReached).isPresent(),
-                vote.flatMap(QuorumResult.Voted::finalDecision),
-                vote.flatMap(QuorumResult.Voted::closedWithoutResult).map(Enum::name),
-                vote.map(QuorumResult.Voted::voteCount).orElse(0),
-                vote.map(QuorumResult.Voted::quorum),
-                done.map(Executed::height),
-                done.map(Executed::id),
-                reason);
+                false,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(reason));
     }
 
     private static VoteOfBatch voteOfBatchOf(Outcome outcome) {

@@ -17,7 +17,7 @@ import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
@@ -50,7 +50,7 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
     @Doc("Calls a module, signed by this node, and returns when the call is final.")
     CompletableFuture<RpcAnswer<ModuleAnswers.Called>> call(
             @Doc("the module's name") String module, @Doc("its call message") JsonNode call) throws RpcException {
-        if (module.equals(StakingOperation.MODULE) || module.equals(SubmitEvidence.MODULE)) {
+        if (module.equals(StakingCalls.MODULE) || module.equals(SubmitEvidence.MODULE)) {
             // A caller that may write must not be able to take the validator out of the set.
             throw Arguments.invalid("module", "cannot be called with the node's account: use quorate validator");
         }

@@ -6,8 +6,8 @@ import io.quorate.api.rpc.NodeAnswers.Rotated;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.StakingFailures;
-import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -86,7 +86,7 @@ final class RotationMethods {
         }
         return calls.send(
                 account,
-                new StakingOperation.RotateKey(
+                StakingCalls.rotateKey(
                         next, signature(keys.current(), oldProof, statement), signature(next, proof, statement)),
                 done -> new Rotated(next, epochAfter(done.height()), done.height(), done.id()));
     }

@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  * connection ends, at which epoll reads all that the kernel has. Event loop only.
  */
 public final class ReadThrottle extends ChannelDuplexHandler {
+    /** The events that later handlers get. */
+    public enum Event {
+        /** A pause has ended. A handler that ended its turn goes on with the input that it holds. */
+        NEXT_TURN
+    }
+
     private final Rate time;
     private Supplier<ResourceScope> scope;
 
@@ -79,6 +85,20 @@ public final class ReadThrottle extends ChannelDuplexHandler {
         }
     }
 
+    /**
+     * Pauses reading at least until the other connections of the event loop have been read. {@link Event#NEXT_TURN} follows,
+     * unless the connection ends first.
+     *
+     * @return false if the connection has no throttle, and therefore takes no turns
+     */
+    public static boolean endTurn(Channel channel) {
+        ReadThrottle throttle = channel.pipeline().get(ReadThrottle.class);
+        if (throttle != null) {
+            delay(channel, Math.max(1, throttle.time.waitNanos(throttle.scope.get())));
+        }
+        return throttle != null;
+    }
+
     /** Number of pauses of a connection that have ended. If it is the same twice and none lasts, reading was not paused. */
     public static long pausesEnded(Channel channel) {
         ReadThrottle throttle = channel.pipeline().get(ReadThrottle.class);
@@ -131,6 +151,10 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     private void resume(ChannelHandlerContext context) {
         pause = null;
         pauses++;
+        spend(() -> context.fireUserEventTriggered(Event.NEXT_TURN));
+        if (pause != null) {
+            return;
+        }
         if (asked) {
             asked = false;
             context.read();

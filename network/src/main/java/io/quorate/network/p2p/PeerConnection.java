@@ -61,9 +61,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private static final int FRAMES_PER_CONNECTION = 250;
 
     /**
-     * A sender is disconnected when its frames would require a longer pause than this. After each pause a connection is
-     * read once more, and one read can hold thousands of short frames. So pauses alone cannot keep a sender with many
-     * connections within its share. An honest sender never gets near this debt, since its frames are far longer.
+     * A sender is disconnected when its frames would require a longer pause than this. A connection gets one more
+     * turn after each pause and when it ends, so pauses alone cannot keep a sender that keeps reconnecting within its
+     * share. An honest sender never gets near this debt.
      */
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
 

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 
 /** network.md, Admission, over real connections. */
 class ClosedNetworkTest {
-    private static final Message STATUS = new Message.StatusMessage(
-            new Status(Round.GENESIS, Height.ZERO, Round.GENESIS, Signers.none(1)));
+    private static final Message STATUS =
+            new Message.StatusMessage(new Status(Round.GENESIS, Height.ZERO, Round.GENESIS, Signers.none(1)));
 
     private final List<TestPeer> started = new ArrayList<>();
 

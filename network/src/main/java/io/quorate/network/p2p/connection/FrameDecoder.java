@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.quorate.network.limits.ReadThrottle;
 import io.quorate.network.p2p.discovery.PeersMessage;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
@@ -16,12 +17,22 @@ import java.util.List;
  * frames of the handshake.
  *
  * <p>A message frame may hold a certificate of megabytes. The decoder passes it on in chunks while it arrives, so that
- * it counts as one of the {@link PartialMessages}, and no connection holds more than a chunk outside the heap.
+ * it counts as one of the {@link PartialMessages}, and no connection holds more than a chunk and one read outside the heap.
+ *
+ * <p>One read can hold thousands of short frames. The decoder passes them on in turns, between which the event loop reads
+ * its other connections (network.md, Scheduling).
  */
 public final class FrameDecoder extends ByteToMessageDecoder {
+    /** Handling this many short messages takes about a millisecond. */
+    static final int FRAMES_PER_TURN = 64;
+
+    /** A connection that has ended gets no further turn. Frames beyond these are lost, like those that it never delivered. */
+    static final int FRAMES_IN_LAST_TURN = 16 * FRAMES_PER_TURN;
+
     private final MessageCodec codec;
     private boolean open;
     private boolean failed;
+    private int framesLeft = FRAMES_PER_TURN;
     /** Bytes of a long message frame that are not passed on yet. */
     private int remaining;
 
@@ -35,7 +46,38 @@ public final class FrameDecoder extends ByteToMessageDecoder {
     }
 
     @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
+        if (event == ReadThrottle.Event.NEXT_TURN) {
+            framesLeft = FRAMES_PER_TURN;
+            channelRead(ctx, Unpooled.EMPTY_BUFFER);
+        } else {
+            super.userEventTriggered(ctx, event);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
+        if (!ReadThrottle.isPaused(ctx.channel())) {
+            framesLeft = FRAMES_PER_TURN;
+        }
+        super.channelReadComplete(ctx);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) throws Exception {
+        framesLeft = FRAMES_IN_LAST_TURN;
+        super.channelInactive(ctx);
+    }
+
+    @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        if (framesLeft > 0 || !ReadThrottle.endTurn(ctx.channel())) {
+            decodeFrame(in, out);
+            framesLeft -= out.size();
+        }
+    }
+
+    private void decodeFrame(ByteBuf in, List<Object> out) {
         if (failed) {
             in.skipBytes(in.readableBytes());
             return;

@@ -40,7 +40,7 @@ public final class BasePath implements AutoCloseable {
     public static final String SEAL = "sealed";
 
     /** Version of the directory layout that this code reads and writes. */
-    static final int FORMAT = 3;
+    static final int FORMAT = 4;
 
     private static final String FORMAT_FILE = "format";
     private static final String FORMAT_PREFIX = "quorate data format ";

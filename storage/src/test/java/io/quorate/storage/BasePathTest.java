@@ -26,7 +26,7 @@ class BasePathTest {
                         .as(made.toString())
                         .isEqualTo("rwx------");
             }
-            assertThat(Files.readString(path.resolve("format"))).isEqualTo("quorate data format 3\n");
+            assertThat(Files.readString(path.resolve("format"))).isEqualTo("quorate data format 4\n");
         }
         BasePath.open(path).close();
     }
@@ -92,9 +92,9 @@ class BasePathTest {
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining(
                             text.startsWith("quorate") ? "has format 'quorate base path 1'" : "names no format")
-                    .hasMessageContaining("quorate data format 3");
+                    .hasMessageContaining("quorate data format 4");
         }
-        Files.writeString(directory.resolve("format"), "quorate data format 3\n");
+        Files.writeString(directory.resolve("format"), "quorate data format 4\n");
         BasePath.open(directory).close();
     }
 
@@ -127,7 +127,7 @@ class BasePathTest {
     /** Unreleased builds wrote "quorate base path" with the numbers 1 to 8. */
     @Test
     void basePathOfAnotherFormatIsLeftUntouched() throws IOException {
-        for (String format : new String[] {"quorate base path 1", "quorate base path 8", "quorate data format 2"}) {
+        for (String format : new String[] {"quorate base path 1", "quorate base path 8", "quorate data format 3"}) {
             Files.writeString(directory.resolve("format"), format + "\n");
 
             assertThatThrownBy(() -> BasePath.open(directory)).hasMessageContaining(format);

@@ -242,8 +242,6 @@ public final class Samples {
         return new VoteHoldings(subject(), signers());
     }
 
-
-
     /** One piece of evidence of each kind. */
     public List<Evidence> evidence() {
         Round round = round();

@@ -113,8 +113,7 @@ final class ConsensusAttacks {
     private Message status(Round round, Height finalized) {
         Round finalizedRound =
                 new Round(round.epoch(), new View(Math.max(0, round.view().number() - 2)));
-        return new Message.StatusMessage(
-                new Status(round, finalized, finalizedRound, Signers.none(view.setSize())));
+        return new Message.StatusMessage(new Status(round, finalized, finalizedRound, Signers.none(view.setSize())));
     }
 
     private Optional<Block> overheardBlock() {

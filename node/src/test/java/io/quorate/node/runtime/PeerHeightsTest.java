@@ -18,8 +18,7 @@ class PeerHeightsTest {
     private final PeerHeights heights = new PeerHeights();
 
     private static Message status(long height) {
-        return new Message.StatusMessage(
-                new Status(Round.GENESIS, new Height(height), Round.GENESIS, Signers.none(1)));
+        return new Message.StatusMessage(new Status(Round.GENESIS, new Height(height), Round.GENESIS, Signers.none(1)));
     }
 
     @Test

@@ -175,8 +175,6 @@ final class FromWire {
                 wire.getDissentList().stream().map(FromWire::voteHoldings).toList());
     }
 
-
-
     private static VoteHoldings voteHoldings(Wire.VoteHoldings wire) {
         require(wire.hasSubject() && wire.hasVoters(), "held votes have no subject or no voters");
         return new VoteHoldings(subject(wire.getSubject()), signers(wire.getVoters()));

@@ -184,14 +184,8 @@ public final class Limits {
         return field(subject()) + field(signers());
     }
 
-
-
     private int status() {
-        return 2 * field(round())
-                + NUMBER
-                
-                + field(signers())
-                + Status.MAX_DISSENT * field(voteHoldings());
+        return 2 * field(round()) + NUMBER + field(signers()) + Status.MAX_DISSENT * field(voteHoldings());
     }
 
     private static int field(int bytes) {

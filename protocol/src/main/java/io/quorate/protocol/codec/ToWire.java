@@ -149,14 +149,11 @@ final class ToWire {
                 .setRound(round(status.round()))
                 .setFinalizedHeight(status.finalizedHeight().number())
                 .setFinalizedRound(round(status.finalizedRound()))
-                
                 .setConnected(signers(status.connected()))
                 .addAllDissent(
                         status.dissent().stream().map(ToWire::voteHoldings).toList())
                 .build();
     }
-
-
 
     private static Wire.VoteHoldings voteHoldings(VoteHoldings holdings) {
         return Wire.VoteHoldings.newBuilder()

@@ -505,8 +505,6 @@ public final class Consensus {
             pacemaker.onRecheck();
             dirty = true;
         }
-
-
     }
 
     /** Does the periodic work: it improves epoch proofs, and asks again for blocks that a finalization needs. */
@@ -818,15 +816,23 @@ public final class Consensus {
         } else if (subject.kind() == VoteKind.NOTARIZE
                 && !subject.view().isBefore(epoch.current())
                 && !subject.view().isAfter(epoch.current().next())) {
-// Later views do not count, or one validator could have blocks downloaded for the whole window.
-requestProposal(state, vote); } return true; }
+            // Later views do not count, or one validator could have blocks downloaded for the whole window.
+            requestProposal(state, vote);
+        }
+        return true;
+    }
 
-/** Requests what is missing of the proposal for which a validator has voted, since it may not reach this replica. */
-private void requestProposal(ViewState state, Vote vote) {
-Subject subject = vote.subject();
-if (!state.tally().voters(VoteKind.NOTARIZE).contains(epoch.leader(state.view()))) { effects.requestProposal(subject.round(), vote.validator()); }
-// consensus.md, Wanted blocks: a block that arrives by id is verified, so one vote is not enough to request it.
-if (!tree.holds(subject.block()) && isProposed(state, subject) && !effects.isFinal(subject.block())) { effects.requestBlock(subject.block(), Optional.of(vote.validator())); } }
+    /** Requests what is missing of the proposal for which a validator has voted, since it may not reach this replica. */
+    private void requestProposal(ViewState state, Vote vote) {
+        Subject subject = vote.subject();
+        if (!state.tally().voters(VoteKind.NOTARIZE).contains(epoch.leader(state.view()))) {
+            effects.requestProposal(subject.round(), vote.validator());
+        }
+        // consensus.md, Wanted blocks: a block that arrives by id is verified, so one vote is not enough to request it.
+        if (!tree.holds(subject.block()) && isProposed(state, subject) && !effects.isFinal(subject.block())) {
+            effects.requestBlock(subject.block(), Optional.of(vote.validator()));
+        }
+    }
 
     /** Returns whether the leader has proposed a block: its own vote shows that, and so does the vote of an honest validator. */
     private boolean isProposed(ViewState state, Subject subject) {
@@ -915,7 +921,7 @@ if (!tree.holds(subject.block()) && isProposed(state, subject) && !effects.isFin
         Round round = epoch.round();
         dirty = true;
         pacemaker.begin(epoch, highestFinalization(), parentWork(), now);
-        
+
         if (effects.enter(round, epoch.leader(round.view()), entry, inFlight(), now)) {
             startTimers();
         } else if (hasTransactionsInFlight()) {
@@ -947,8 +953,6 @@ if (!tree.holds(subject.block()) && isProposed(state, subject) && !effects.isFin
     private boolean hasTransactionsInFlight() {
         return inFlight().stream().anyMatch(block -> !block.transactions().isEmpty());
     }
-
-
 
     private void addBlock(CheckedBlock checked) {
         if (checked.isOverLimits()) {

@@ -1,18 +1,18 @@
 package io.quorate.protocol.consensus;
 
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Phase;
+import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.Waiting;
@@ -72,9 +72,13 @@ public final class ConsensusState {
     }
 
     /** Returns the proposal of the current view, if this replica has voted for it. */
-public Optional<Proposal> proposal() { return epoch.known(epoch.current()).filter(state -> state.own().containsKey(VoteKind.NOTARIZE)).flatMap(ViewState::proposal); }
+    public Optional<Proposal> proposal() {
+        return epoch.known(epoch.current())
+                .filter(state -> state.own().containsKey(VoteKind.NOTARIZE))
+                .flatMap(ViewState::proposal);
+    }
 
-/** Returns the highest finalized block. */
+    /** Returns the highest finalized block. */
     public Block head() {
         return tree.head();
     }
@@ -119,8 +123,6 @@ public Optional<Proposal> proposal() { return epoch.known(epoch.current()).filte
         return epoch.certificates(view);
     }
 
-
-
     /** Returns the held certificates from the highest {@linkplain #closed closed} view on, lowest view first. */
     public List<Certificate> recentCertificates() {
         return epoch.from(epoch.closed()).stream()
@@ -128,24 +130,41 @@ public Optional<Proposal> proposal() { return epoch.known(epoch.current()).filte
                 .toList();
     }
 
-/** Returns this replica's votes in the current view, after its finalize of the previous view if that has no certificate. */
-public List<Vote> openVotes() {
- List<Vote> votes = new ArrayList<>();
- previousView().filter(state -> state.certificate(VoteKind.FINALIZE).isEmpty()).map(state -> state.own().get(VoteKind.FINALIZE)).ifPresent(votes::add);
- epoch.known(epoch.current()).ifPresent(state -> votes.addAll(state.own().values()));
- return votes; }
+    /** Returns this replica's votes in the current view, after its finalize of the previous view if that has no certificate. */
+    public List<Vote> openVotes() {
+        List<Vote> votes = new ArrayList<>();
+        previousView()
+                .filter(state -> state.certificate(VoteKind.FINALIZE).isEmpty())
+                .map(state -> state.own().get(VoteKind.FINALIZE))
+                .ifPresent(votes::add);
+        epoch.known(epoch.current()).ifPresent(state -> votes.addAll(state.own().values()));
+        return votes;
+    }
 
-/** Returns whether a vote of this replica shows its peers that it has entered the current view. */
-public boolean hasShownViewByVote() {
- return previousView().filter(state -> state.own().containsKey(VoteKind.FINALIZE)).isPresent() || epoch.known(epoch.current()).filter(state -> !state.own().isEmpty()).isPresent(); }
+    /** Returns whether a vote of this replica shows its peers that it has entered the current view. */
+    public boolean hasShownViewByVote() {
+        return previousView()
+                        .filter(state -> state.own().containsKey(VoteKind.FINALIZE))
+                        .isPresent()
+                || epoch.known(epoch.current())
+                        .filter(state -> !state.own().isEmpty())
+                        .isPresent();
+    }
 
-private Optional<ViewState> previousView() { return epoch.current().isAfter(View.ZERO) ? epoch.known(epoch.current().plus(-1)) : Optional.empty(); }
+    private Optional<ViewState> previousView() {
+        return epoch.current().isAfter(View.ZERO) ? epoch.known(epoch.current().plus(-1)) : Optional.empty();
+    }
 
-/** Returns whether validators are voting in the current view, or should be because its leader timer has expired. */
-public boolean awaitsVotes() { Phase phase = phase(); return phase == Phase.VOTING || phase == Phase.PROPOSING; }
+    /** Returns whether validators are voting in the current view, or should be because its leader timer has expired. */
+    public boolean awaitsVotes() {
+        Phase phase = phase();
+        return phase == Phase.VOTING || phase == Phase.PROPOSING;
+    }
 
-/** Returns whether this node can execute the blocks of the current epoch. If not, it requests nothing. */
-public boolean isSupported() { return epoch.isSupported(); }
+    /** Returns whether this node can execute the blocks of the current epoch. If not, it requests nothing. */
+    public boolean isSupported() {
+        return epoch.isSupported();
+    }
 
     /** Returns the held votes of a view of this epoch. */
     public List<Vote> votes(View view) {

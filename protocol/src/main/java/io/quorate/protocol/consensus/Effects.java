@@ -61,8 +61,8 @@ public interface Effects {
     /** Persists a block that is not final, because this replica votes for it or holds a certificate of it. */
     void store(Block block);
 
-/** Reports the first proposal of a view. */
-void seen(Proposal proposal);
+    /** Reports the first proposal of a view. */
+    void seen(Proposal proposal);
 
     /** Arms a timer. */
     void arm(Timer timer, Duration delay);
@@ -70,8 +70,8 @@ void seen(Proposal proposal);
     /** Requests certificates of a round, first from {@code likely} if given. Repeated calls are cheap. */
     void requestCertificates(Round round, Optional<ValidatorIndex> likely);
 
-/** Requests the proposal of a round, first from a validator that has voted for it. */
-void requestProposal(Round round, ValidatorIndex voter);
+    /** Requests the proposal of a round, first from a validator that has voted for it. */
+    void requestProposal(Round round, ValidatorIndex voter);
 
     /** Requests a block, first from {@code likely} if given. Repeated calls are cheap. */
     void requestBlock(BlockId block, Optional<ValidatorIndex> likely);

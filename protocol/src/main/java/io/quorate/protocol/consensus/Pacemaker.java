@@ -180,6 +180,4 @@ final class Pacemaker {
     void onRecheck() {
         recheckArmed = false;
     }
-
-
 }

@@ -36,7 +36,7 @@ public final class Peers {
 
     private static final class Peer {
         private final Optional<PublicKey> validator;
-        
+
         private Optional<Status> status = Optional.empty();
         private Progress progress = Progress.NONE;
         private Optional<ValidatorSet> indexedBy = Optional.empty();
@@ -139,7 +139,7 @@ public final class Peers {
         Peer peer = peers.get(id);
         if (peer != null) {
             peer.status = Optional.of(status);
-            
+
             awaitingStatus.remove(id);
             boolean all = status.connected().count() == status.connected().setSize();
             setFullyConnected(peer, all ? Optional.of(status.round().epoch()) : Optional.empty());
@@ -147,25 +147,25 @@ public final class Peers {
         }
     }
 
+    /** Records what a peer's own vote shows. */
+    void record(PeerId id, Subject vote) {
+        Peer peer = peers.get(id);
+        if (peer != null) {
+            peer.progress = peer.progress.max(Progress.shownBy(vote));
+        }
+    }
 
-
-/** Records what a peer's own vote shows. */
-void record(PeerId id, Subject vote) { Peer peer = peers.get(id); if (peer != null) { peer.progress = peer.progress.max(Progress.shownBy(vote)); } }
-
-/** Returns the furthest progress that a peer has shown on its connection. */
-Progress progress(PeerId id) { Peer peer = peers.get(id); return peer == null ? Progress.NONE : peer.progress; }
-
-
-
-
+    /** Returns the furthest progress that a peer has shown on its connection. */
+    Progress progress(PeerId id) {
+        Peer peer = peers.get(id);
+        return peer == null ? Progress.NONE : peer.progress;
+    }
 
     /** Returns the last status of a peer. */
     public Optional<Status> status(PeerId id) {
         Peer peer = peers.get(id);
         return peer == null ? Optional.empty() : peer.status;
     }
-
-
 
     /** Returns the finalized height in a peer's last status. */
     public Height finalizedHeight(PeerId id) {
@@ -202,14 +202,6 @@ Progress progress(PeerId id) { Peer peer = peers.get(id); return peer == null ? 
         }
         return Optional.empty();
     }
-
-
-
-
-
-
-
-
 
     /** Returns the peers that do not report a direct connection to a validator. */
     public List<PeerId> notConnectedTo(ValidatorIndex author, ValidatorSet set, Round round) {

@@ -1,11 +1,12 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
-import io.quorate.protocol.types.Round;
-import java.util.List;
-import java.util.ArrayList;
 import io.quorate.protocol.types.VoteKind;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * How far a node has come, measured by the certificates that it holds. For a peer this is an unproven claim, which each
  * of its own votes and statuses makes. See consensus.md, What peers have shown.

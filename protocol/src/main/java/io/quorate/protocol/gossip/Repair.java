@@ -1,18 +1,19 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.consensus.Consensus;
+import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.port.Timers;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Subject;
-import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.consensus.Consensus;
-import java.time.Duration;
 import io.quorate.protocol.types.Vote;
-import io.quorate.protocol.port.Timers;
-import io.quorate.protocol.types.Round;
+import java.time.Duration;
 import java.util.List;
-import io.quorate.protocol.types.Message;
-import io.quorate.protocol.consensus.ConsensusState;
-import io.quorate.protocol.port.Timer;
-import io.quorate.protocol.port.Network;
+
 /**
  * Runs the one timer of repair. On its ticks this replica shows its peers a new view, lets the {@link Resolver} request
  * what is missing, and rebroadcasts while nothing moves. See consensus.md, Repair. The timer is stopped while none of
@@ -36,7 +37,8 @@ public final class Repair {
     private long unchangedTicks;
 
     /** Creates the repair of one replica. */
-    public Repair(Peers peers, Resolver resolver, RequestServer server, Consensus consensus, Network network, Timers timers) {
+    public Repair(
+            Peers peers, Resolver resolver, RequestServer server, Consensus consensus, Network network, Timers timers) {
         this.peers = peers;
         this.resolver = resolver;
         this.server = server;
@@ -67,7 +69,12 @@ public final class Repair {
     /** Returns this replica's status, with the given votes for subjects that got no quorum. */
     public Status status(List<Status.VoteHoldings> dissent) {
         ConsensusState state = consensus.state();
-        return new Status(state.round(), state.head().height(), state.finalized(), peers.connected(state.epoch().set(), state.self()), dissent);
+        return new Status(
+                state.round(),
+                state.head().height(),
+                state.finalized(),
+                peers.connected(state.epoch().set(), state.self()),
+                dissent);
     }
 
     /** Arms the timer if there is work for it. The replica calls this at the end of each step. */

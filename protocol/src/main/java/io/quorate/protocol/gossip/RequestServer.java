@@ -1,7 +1,5 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
@@ -14,8 +12,10 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
+import io.quorate.protocol.types.Vote;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,6 @@ import java.util.Optional;
  * up its share gets no answer, and asks another.
  */
 public final class RequestServer {
-
 
     private final PeerLimits limits;
     private final Network network;
@@ -35,15 +34,9 @@ public final class RequestServer {
 
     private final ServingRates rates;
 
-
-
     /** Creates a server that answers from {@code store} and {@code consensus} through {@code network}. */
     public RequestServer(
-            PeerLimits limits,
-            Network network,
-            BlockStore store,
-            Consensus consensus,
-            SentBlocks sentBlocks) {
+            PeerLimits limits, Network network, BlockStore store, Consensus consensus, SentBlocks sentBlocks) {
 
         this.limits = limits;
         this.network = network;
@@ -51,16 +44,23 @@ public final class RequestServer {
         this.consensus = consensus;
         this.sentBlocks = sentBlocks;
         this.rates = new ServingRates(limits.tree());
-        
     }
 
+    /** Answers a status with the votes that contradict its dissent, which complete evidence there (consensus.md, Evidence). */
+    public void onStatus(PeerId from, Status status) {
+        if (!status.dissent().isEmpty()) {
+            withinShare(
+                    from,
+                    () -> consensus
+                            .conflictingVotes(status.dissent())
+                            .forEach(vote -> answer(from, new Message.VoteMessage(vote))));
+        }
+    }
 
-
-/** Answers a status with the votes that contradict its dissent, which complete evidence there (consensus.md, Evidence). */
-public void onStatus(PeerId from, Status status) { if (!status.dissent().isEmpty()) { withinShare(from, () -> consensus.conflictingVotes(status.dissent()).forEach(vote -> answer(from, new Message.VoteMessage(vote)))); } }
-
-/** Sends a certificate that a peer seems to lack. It counts as an answer, since any peer can pretend to lack it. */
-void offer(PeerId to, Certificate certificate) { withinShare(to, () -> answer(to, new Message.CertificateMessage(certificate))); }
+    /** Sends a certificate that a peer seems to lack. It counts as an answer, since any peer can pretend to lack it. */
+    void offer(PeerId to, Certificate certificate) {
+        withinShare(to, () -> answer(to, new Message.CertificateMessage(certificate)));
+    }
 
     /** Returns the finalization of the previous epoch's last block. */
     private Optional<Certificate> boundary(ConsensusState state) {
@@ -84,9 +84,16 @@ void offer(PeerId to, Certificate certificate) { withinShare(to, () -> answer(to
         certificates.forEach(certificate -> answer(from, new Message.CertificateMessage(certificate)));
         if (certificates.isEmpty()) {
             // A short block comes with its leader's vote, which spares a peer that lacks it a second request.
-Optional<Proposal> proposal = state.proposal().filter(held -> !SentBlocks.isLarge(held.block()));
-for (Vote vote : state.votes(round.view())) { boolean withBlock = proposal.isPresent() && proposal.get().vote().equals(vote);
-answer(from, withBlock ? new Message.ProposalMessage(proposal.get(), Optional.empty()) : new Message.VoteMessage(vote)); }
+            Optional<Proposal> proposal = state.proposal().filter(held -> !SentBlocks.isLarge(held.block()));
+            for (Vote vote : state.votes(round.view())) {
+                boolean withBlock =
+                        proposal.isPresent() && proposal.get().vote().equals(vote);
+                answer(
+                        from,
+                        withBlock
+                                ? new Message.ProposalMessage(proposal.orElseThrow(), Optional.empty())
+                                : new Message.VoteMessage(vote));
+            }
         }
     }
 

@@ -1,25 +1,26 @@
 package io.quorate.protocol.gossip;
 
-import java.util.ArrayList;
-import java.util.function.IntSupplier;
-import java.util.Comparator;
-import java.util.Map;
-import java.util.TreeSet;
 import io.quorate.protocol.port.Network;
-import java.util.function.Predicate;
-import java.util.TreeMap;
-import java.util.Collections;
-import java.util.Optional;
-import io.quorate.protocol.types.VoteKind;
-import java.util.LinkedHashMap;
-import io.quorate.protocol.types.Subject;
-import io.quorate.protocol.types.PeerId;
-import java.util.Set;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.Round;
-import java.util.Objects;
-import java.util.List;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteKind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+
 /**
  * Requests what this replica lacks, from one peer at a time. See consensus.md, Resolver. Times are counted in the ticks
  * of {@link Repair}. Not thread-safe.
@@ -95,13 +96,21 @@ public final class Resolver {
     }
 
     /** Requests the votes and the proposal of a round after a moment, first from {@code likely} if given. */
-public void requestProposal(Round round, Optional<PeerId> likely) { requestSoon(new Message.VoteRequest(round), round, likely); }
+    public void requestProposal(Round round, Optional<PeerId> likely) {
+        requestSoon(new Message.VoteRequest(round), round, likely);
+    }
 
-/** Requests a block after a moment, first from {@code likely} if given. */
-public void requestBlock(BlockId block, Round current, Optional<PeerId> likely) { requestSoon(new Message.BlockRequest(block), current, likely); }
+    /** Requests a block after a moment, first from {@code likely} if given. */
+    public void requestBlock(BlockId block, Round current, Optional<PeerId> likely) {
+        requestSoon(new Message.BlockRequest(block), current, likely);
+    }
 
-/** The proposal is usually on its way, and without this wait every large block would be transferred twice. */
-private void requestSoon(Message request, Round round, Optional<PeerId> likely) { if (!searches.containsKey(request)) { begin(request, round, likely).due = after(GRACE_TICKS); } }
+    /** The proposal is usually on its way, and without this wait every large block would be transferred twice. */
+    private void requestSoon(Message request, Round round, Optional<PeerId> likely) {
+        if (!searches.containsKey(request)) {
+            begin(request, round, likely).due = after(GRACE_TICKS);
+        }
+    }
 
     /** Asks one peer for the votes of a round. Each further call for the same round asks the next peer. */
     void requestVotes(Round round) {
@@ -142,10 +151,13 @@ private void requestSoon(Message request, Round round, Optional<PeerId> likely) 
     }
 
     /** Ends the search for a round, because its proposal or a certificate is here. If it needs more, consensus asks again. */
-public void obtained(Round round) { searches.remove(new Message.VoteRequest(round)); }
+    public void obtained(Round round) {
+        searches.remove(new Message.VoteRequest(round));
+    }
 
-/** Ends the search for the round of a new certificate, and expects a finalization to follow a notarization. */
-public void obtained(Subject certificate) { obtained(certificate.round());
+    /** Ends the search for the round of a new certificate, and expects a finalization to follow a notarization. */
+    public void obtained(Subject certificate) {
+        obtained(certificate.round());
         if (certificate.kind() == VoteKind.NOTARIZE && unfinalized.size() < MAX_SEARCHES) {
             unfinalized.put(certificate.round(), after(ANSWER_TICKS));
         }
@@ -237,7 +249,8 @@ public void obtained(Subject certificate) { obtained(certificate.round());
 
     private Optional<PeerId> nextPeer(Search search) {
         List<PeerId> validators = peers.all().stream().filter(isValidator).toList();
-        List<PeerId> untrusted = peers.all().stream().filter(isValidator.negate()).toList();
+        List<PeerId> untrusted =
+                peers.all().stream().filter(isValidator.negate()).toList();
         // Each validator is asked first, and after that validators get every second attempt. Other peers cost nothing
         // to create, and could otherwise use up all attempts.
         int later = search.attempts - validators.size();
@@ -247,7 +260,8 @@ public void obtained(Subject certificate) { obtained(certificate.round());
         if (search.asked.containsAll(candidates)) {
             candidates.forEach(search.asked::remove);
         }
-        Collections.rotate(candidates, ownIndex.getAsInt() + (int) search.round.view().number());
+        Collections.rotate(
+                candidates, ownIndex.getAsInt() + (int) search.round.view().number());
         candidates.removeAll(search.asked);
         Progress reached = Progress.in(search.round, Round.GENESIS);
         return candidates.stream()

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * <p>The first copy may have been dropped, so the block is sent again if it is requested after a few Delta. Short blocks
  * are always sent, because a second copy of them costs less than that wait.
  */
-public final class SentBlocks  {
+public final class SentBlocks {
     /** A block counts as large if its transactions take more bytes than this. */
     static final int LARGE_BYTES = 64 * 1024;
 
@@ -30,7 +30,6 @@ public final class SentBlocks  {
     /** Beyond this number of copies the oldest is forgotten, so its block may be sent again early. */
     private static final int CAPACITY = 4_096;
 
-    
     private final Supplier<BlockTime> now;
     private final Supplier<Duration> delta;
     private final Map<Copy, BlockTime> sentAt = new LinkedHashMap<>();
@@ -43,17 +42,17 @@ public final class SentBlocks  {
      * @param now the time of the replica's current step
      * @param delta the Delta of the current epoch
      */
-    public SentBlocks( Supplier<BlockTime> now, Supplier<Duration> delta) {
-        
+    public SentBlocks(Supplier<BlockTime> now, Supplier<Duration> delta) {
+
         this.now = now;
         this.delta = delta;
     }
 
+    static boolean isLarge(Block block) {
+        return Block.bodySize(block.transactions()) > LARGE_BYTES;
+    }
 
-
-    static boolean isLarge(Block block) { return Block.bodySize(block.transactions()) > LARGE_BYTES; }
-
-/** Notes that a block is being sent to a peer. Returns false if it must not be, since a copy may be on its way. */
+    /** Notes that a block is being sent to a peer. Returns false if it must not be, since a copy may be on its way. */
     public boolean tryRecord(PeerId peer, Block block) {
         if (!isLarge(block)) {
             return true;
@@ -79,10 +78,4 @@ public final class SentBlocks  {
     public void disconnected(PeerId peer) {
         sentAt.keySet().removeIf(copy -> copy.peer().equals(peer));
     }
-
-
-
-
-
-
 }

@@ -1,12 +1,13 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.Status;
-import java.util.Optional;
 import io.quorate.protocol.types.PeerId;
-import java.time.Duration;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Status;
+import io.quorate.protocol.types.ValidatorSet;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+
 /**
  * Decides when this replica sends its periodic status, and to which peers. Validators that keep up learn nearly the same
  * from each other's votes, so they get few statuses. See network.md, Status. Not thread-safe.
@@ -61,7 +62,9 @@ public final class StatusSchedule {
     }
 
     private static boolean tellsMoreThanVotes(Status status, Status before) {
-        return lags(status) || !status.dissent().isEmpty() || !status.connected().equals(before.connected());
+        return lags(status)
+                || !status.dissent().isEmpty()
+                || !status.connected().equals(before.connected());
     }
 
     private static boolean lags(Status status) {

@@ -68,7 +68,9 @@ public final class MessageFootprint {
         };
     }
 
-private static long bytes(Status status) { return MESSAGE_BYTES + (long) status.dissent().size() * VOTE_BYTES; }
+    private static long bytes(Status status) {
+        return MESSAGE_BYTES + (long) status.dissent().size() * VOTE_BYTES;
+    }
 
     private static long bytes(Evidence evidence) {
         if (evidence instanceof Evidence.InvalidTransaction invalid) {

@@ -20,7 +20,7 @@ public final class ServingRates {
 
     /** Prepares an answer, and charges a scope for the time that passes, also while it waits for the disk. */
     public void answer(ResourceScope scope, Runnable answer) {
-        
+
         long begin = time.nanos();
         try {
             answer.run();

@@ -28,8 +28,6 @@ public sealed interface Timer {
 
         void onGrace();
 
-        
-
         void onRecheck();
     }
 
@@ -79,8 +77,6 @@ public sealed interface Timer {
         }
     }
 
-
-
     /** Time to check a proposal again whose block time was ahead of the clock. */
     record Recheck(Round round) implements OfRound {
         @Override
@@ -89,10 +85,13 @@ public sealed interface Timer {
         }
     }
 
-
-
-/** Time to request what is missing, and to rebroadcast if nothing has moved. */
-record Repair() implements Timer { @Override public void accept(Visitor visitor) { visitor.onRepair(); } }
+    /** Time to request what is missing, and to rebroadcast if nothing has moved. */
+    record Repair() implements Timer {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.onRepair();
+        }
+    }
 
     /** Armed without delay when there are more final blocks than one step may commit. */
     record Continue() implements Timer {

@@ -3,8 +3,8 @@ package io.quorate.protocol.replica;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.consensus.Effects;
-import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.gossip.Peers;
+import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
@@ -93,14 +93,14 @@ final class ConsensusEffects implements Effects {
     private final VoteSigner voteSigner;
     private final Outbox outbox;
     private final Peers peers;
-    
+
     private final Resolver resolver;
     private final TransactionPool pool;
     private final EvidenceGossip evidenceGossip;
     private EpochRules rules;
     private EpochSets sets;
     private ValidatorSet current;
-    
+
     private Optional<Round> compactedAt = Optional.empty();
     private Optional<Epoch> silencedIn = Optional.empty();
     /** The size of the blocks written since the journal was last compacted. */
@@ -118,12 +118,10 @@ final class ConsensusEffects implements Effects {
             EpochRules rules,
             Outbox outbox,
             Peers peers,
-            
             Resolver resolver,
             TransactionPool pool,
             EvidenceGossip evidenceGossip,
             EpochSets sets,
-            
             Supplier<ConsensusState> state) {
         this.replicaPorts = replicaPorts;
         this.observer = replicaPorts.observer();
@@ -134,13 +132,13 @@ final class ConsensusEffects implements Effects {
         this.voteSigner = new VoteSigner(signer, journal, safetyRules);
         this.outbox = outbox;
         this.peers = peers;
-        
+
         this.resolver = resolver;
         this.pool = pool;
         this.evidenceGossip = evidenceGossip;
         this.sets = sets;
         this.current = sets.get(sets.latest()).orElseThrow();
-        
+
         this.state = state;
     }
 
@@ -251,8 +249,6 @@ final class ConsensusEffects implements Effects {
         return sets;
     }
 
-
-
     // ---- effects
 
     @Override
@@ -264,7 +260,7 @@ final class ConsensusEffects implements Effects {
     public boolean cast(Subject subject, Consumer<Vote> signed) {
         return sign(subject, Optional.empty(), vote -> {
             outbox.broadcast(new Message.VoteMessage(vote));
-            
+
             outbox.afterSync(() -> observer.cast(vote));
             signed.accept(vote);
         });
@@ -274,7 +270,7 @@ final class ConsensusEffects implements Effects {
     public boolean propose(Block block, Subject subject, Optional<Certificate> entry, Consumer<Vote> signed) {
         return sign(subject, Optional.of(block.header()), vote -> {
             resend(new Proposal(block, vote), entry);
-            
+
             outbox.afterSync(() -> observer.proposed(subject.round(), vote.validator(), block));
             outbox.afterSync(() -> observer.cast(vote));
             signed.accept(vote);
@@ -367,7 +363,8 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void seen(Proposal proposal) { resolver.obtained(proposal.round());
+    public void seen(Proposal proposal) {
+        resolver.obtained(proposal.round());
         observer.proposed(proposal.round(), proposal.vote().validator(), proposal.block());
     }
 
@@ -386,9 +383,12 @@ final class ConsensusEffects implements Effects {
         resolver.requestBlock(block, state.get().round(), likely.flatMap(this::peer));
     }
 
-    @Override public void requestProposal(Round round, ValidatorIndex voter) { resolver.requestProposal(round, peer(voter)); }
+    @Override
+    public void requestProposal(Round round, ValidatorIndex voter) {
+        resolver.requestProposal(round, peer(voter));
+    }
 
-private Optional<PeerId> peer(ValidatorIndex validator) {
+    private Optional<PeerId> peer(ValidatorIndex validator) {
         return peers.of(validator, current);
     }
 
@@ -446,7 +446,6 @@ private Optional<PeerId> peer(ValidatorIndex validator) {
         rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), genesis);
         sets = sets.with(start.epoch(), start.set(), rules.parameters().limits());
         current = start.set();
-        
     }
 
     /** Records that all entries of the journal have been restored. */
@@ -477,7 +476,7 @@ private Optional<PeerId> peer(ValidatorIndex validator) {
 
     @Override
     public void decided(Certificate finalization) {
-        
+
         raiseFloor(finalization.round());
         resolver.forgetUpTo(finalization.round());
     }

@@ -17,8 +17,8 @@ import java.util.TreeSet;
  * height.
  */
 final class Halt {
-/** The number of periodic statuses that this replica sends after a quorum has reported the height. */
-private static final int LAST_STATUSES = 4;
+    /** The number of periodic statuses that this replica sends after a quorum has reported the height. */
+    private static final int LAST_STATUSES = 4;
 
     private final Optional<Height> height;
     /**

@@ -1,15 +1,15 @@
 package io.quorate.protocol.replica;
 
-import io.quorate.protocol.gossip.Repair;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.gossip.CatchUp;
-import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
+import io.quorate.protocol.gossip.Repair;
 import io.quorate.protocol.gossip.RequestServer;
+import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.gossip.SentBlocks;
 import io.quorate.protocol.gossip.StatusSchedule;
 import io.quorate.protocol.ingress.CheckedBlock;
@@ -29,7 +29,6 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
@@ -63,7 +62,6 @@ public final class Replica implements Ingress.Knowledge {
 
     static final int TICKS_PER_SECOND = 4;
 
-
     /**
      * A peer that is no validator may supply a block only this far above the head. A block above a gap waits in memory
      * and in the journal until the gap is filled.
@@ -82,12 +80,11 @@ public final class Replica implements Ingress.Knowledge {
     private final CheckedJournal journal;
     private final Outbox outbox;
     private final Peers peers = new Peers();
-private final Repair repair;
+    private final Repair repair;
 
     private final StatusSchedule statusSchedule = new StatusSchedule(peers);
     private final Forwarder forwarder;
     private final Resolver resolver;
-
 
     private final CatchUp catchUp;
     private final Halt halt;
@@ -102,8 +99,6 @@ private final Repair repair;
 
     private BlockTime now = BlockTime.EPOCH;
 
-
-
     /**
      * Creates a replica. If the store is empty, the genesis block is written first.
      *
@@ -112,7 +107,7 @@ private final Repair repair;
     public Replica(ReplicaConfig config, ReplicaPorts replicaPorts, Verifier verifier) {
         this.replicaPorts = replicaPorts;
         this.verifier = verifier;
-        this.sentBlocks = new SentBlocks( () -> now, this::delta);
+        this.sentBlocks = new SentBlocks(() -> now, this::delta);
         this.journal = new CheckedJournal(replicaPorts.journal());
         this.outbox = new Outbox(replicaPorts.network(), journal);
         if (replicaPorts.store().head().isEmpty()) {
@@ -125,7 +120,11 @@ private final Repair repair;
         EpochRules rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), config.genesis());
 
         this.halt = new Halt(config.haltHeight());
-        this.resolver = new Resolver(peers, peer -> peers.validator(peer, set()).isPresent(), () -> state().self().map(ValidatorIndex::number).orElse(0), outbox);
+        this.resolver = new Resolver(
+                peers,
+                peer -> peers.validator(peer, set()).isPresent(),
+                () -> state().self().map(ValidatorIndex::number).orElse(0),
+                outbox);
         this.catchUp = new CatchUp(
                 peers,
                 outbox,
@@ -163,9 +162,8 @@ private final Repair repair;
                 head.block(),
                 finalization);
         this.keyGuard = new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus);
-        this.requests = new RequestServer(
-                replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks);
-this.repair = new Repair(peers, resolver, requests, consensus, outbox, replicaPorts.timers());
+        this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks);
+        this.repair = new Repair(peers, resolver, requests, consensus, outbox, replicaPorts.timers());
     }
 
     /**
@@ -384,7 +382,7 @@ this.repair = new Repair(peers, resolver, requests, consensus, outbox, replicaPo
 
         @Override
         public void onNewCertificate(Content.NewCertificate content) {
-            onUnsolicitedCertificate( content.certificate());
+            onUnsolicitedCertificate(content.certificate());
         }
 
         @Override
@@ -470,7 +468,8 @@ this.repair = new Repair(peers, resolver, requests, consensus, outbox, replicaPo
     /** Ends a step: makes its journal entries durable, and then sends its messages. */
     private void end() {
         catchUp.verifyWanted(resolver::expects, replicaPorts.blockVerifier());
-        sendStatusToNewPeers(); repair.endStep(delta());
+        sendStatusToNewPeers();
+        repair.endStep(delta());
         // network.md, Scheduling: the outbox is released twice, so that the votes of this step do not wait while
         // transactions are prepared for forwarding.
         release();
@@ -492,7 +491,7 @@ this.repair = new Repair(peers, resolver, requests, consensus, outbox, replicaPo
      */
     private void sendStatusToNewPeers() {
         if (!newPeers.isEmpty()) {
-            Message status = new Message.StatusMessage(repair.status( consensus.dissent()));
+            Message status = new Message.StatusMessage(repair.status(consensus.dissent()));
             newPeers.forEach(peer -> outbox.send(peer, status));
             newPeers.clear();
         }
@@ -639,8 +638,6 @@ this.repair = new Repair(peers, resolver, requests, consensus, outbox, replicaPo
 
     // ---- forwarding, certificates, blocks, transactions and evidence
 
-
-
     private void recordAuthor(PeerId from, Vote vote) {
         if (isAuthor(from, vote)) {
             repair.onVote(from, vote.subject());
@@ -671,15 +668,23 @@ this.repair = new Repair(peers, resolver, requests, consensus, outbox, replicaPo
                     peers.status(peer).isEmpty() && peers.validator(peer, set()).isEmpty();
             if (!peer.equals(from) && !(silent && message instanceof Message.ProposalMessage)) {
                 // A peer that is being sent the block already joins it with the leader's vote.
-Message copy = message instanceof Message.ProposalMessage proposal && !sentBlocks.tryRecord(peer, proposal.proposal().block()) ? new Message.VoteMessage(vote) : message;
-if (own) { outbox.send(peer, copy); } else { outbox.forward(peer, copy); }
+                Message copy = message instanceof Message.ProposalMessage proposal
+                                && !sentBlocks.tryRecord(
+                                        peer, proposal.proposal().block())
+                        ? new Message.VoteMessage(vote)
+                        : message;
+                if (own) {
+                    outbox.send(peer, copy);
+                } else {
+                    outbox.forward(peer, copy);
+                }
             }
         }
     }
 
-    private void onUnsolicitedCertificate( Verified<Certificate> certificate) {
+    private void onUnsolicitedCertificate(Verified<Certificate> certificate) {
         if (!isTooFarAhead(certificate.value())) {
-            onCertificate( certificate);
+            onCertificate(certificate);
         } else if (consensus.isNear(certificate.value().round())) {
             state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
         }
@@ -709,8 +714,8 @@ if (own) { outbox.send(peer, copy); } else { outbox.forward(peer, copy); }
                 round, () -> catchUp.target(head().height(), set()).isPresent());
     }
 
-    private void onCertificate( Verified<Certificate> certificate) {
-        
+    private void onCertificate(Verified<Certificate> certificate) {
+
         state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
         consensus.onCertificate(certificate);
     }
@@ -720,7 +725,7 @@ if (own) { outbox.send(peer, copy); } else { outbox.forward(peer, copy); }
      * copy may have other signers, whose votes may be evidence or improve an epoch proof.
      */
     private void onRepeatedCertificate(PeerId from, Certificate certificate) {
-        
+
         consensus.contradicting(certificate).forEach(vote -> onLateVote(from, vote));
         // consensus.md, Epoch proofs: valid votes are kept and the loop stops at the first invalid one, so a message
         // wastes at most one signature check.
@@ -813,8 +818,12 @@ if (own) { outbox.send(peer, copy); } else { outbox.forward(peer, copy); }
         }
     }
 
-private void onStatus(PeerId from, Status status) { repair.onStatus(from, status);
-peers.validator(from, set()).ifPresent(index -> halt.onStatus(set().get(index).key(), status)); requests.onStatus(from, status); }
+    private void onStatus(PeerId from, Status status) {
+        repair.onStatus(from, status);
+        peers.validator(from, set())
+                .ifPresent(index -> halt.onStatus(set().get(index).key(), status));
+        requests.onStatus(from, status);
+    }
 
     /**
      * Pools verified evidence. The votes and certificates in it are valid, so they are also handled like any others.
@@ -825,8 +834,8 @@ peers.validator(from, set()).ifPresent(index -> halt.onStatus(set().get(index).k
             onVote(from, Verified.trusted(votes.first()));
             onVote(from, Verified.trusted(votes.second()));
         } else if (evidence.value() instanceof Evidence.ConflictingCertificates certificates) {
-            onCertificate( Verified.trusted(certificates.first()));
-            onCertificate( Verified.trusted(certificates.second()));
+            onCertificate(Verified.trusted(certificates.first()));
+            onCertificate(Verified.trusted(certificates.second()));
         }
     }
 
@@ -851,10 +860,10 @@ peers.validator(from, set()).ifPresent(index -> halt.onStatus(set().get(index).k
             consensus.onTimer(timer);
         }
 
-
-
         @Override
-public void onRepair() { repair.onTimer(); }
+        public void onRepair() {
+            repair.onTimer();
+        }
 
         @Override
         public void onContinue() {
@@ -867,23 +876,28 @@ public void onRepair() { repair.onTimer(); }
         }
     }
 
-
-
-private void sendPeriodicStatus() {
-Status status = repair.status(consensus.dissent());
-Message message = new Message.StatusMessage(status);
-// The others wait for this replica to report its halt height, and it will not run much longer.
-List<PeerId> receivers = halt.isAt(head().height()) ? peers.all() : statusSchedule.receivers(status, set());
-receivers.forEach(peer -> outbox.send(peer, message)); }
+    private void sendPeriodicStatus() {
+        Status status = repair.status(consensus.dissent());
+        Message message = new Message.StatusMessage(status);
+        // The others wait for this replica to report its halt height, and it will not run much longer.
+        List<PeerId> receivers = halt.isAt(head().height()) ? peers.all() : statusSchedule.receivers(status, set());
+        receivers.forEach(peer -> outbox.send(peer, message));
+    }
 
     private void tick() {
         replicaPorts.timers().arm(new Timer.Tick(), TICK);
 
-        // consensus.md, Resolver: the resolver gives up a request after some attempts. The tick makes consensus ask again,
+        // consensus.md, Resolver: the resolver gives up a request after some attempts. The tick makes consensus ask
+        // again,
         // because a replica that is still in an old epoch may get no other input.
         consensus.onTick();
         ConsensusState state = state();
-        boolean periodEnded = statusSchedule.onTick(delta()); if (periodEnded) { sendPeriodicStatus(); } if (effects.rules().isSupported()) { catchUp.onTick(head().height(), set());
+        boolean periodEnded = statusSchedule.onTick(delta());
+        if (periodEnded) {
+            sendPeriodicStatus();
+        }
+        if (effects.rules().isSupported()) {
+            catchUp.onTick(head().height(), set());
         }
         pool.expire(time());
         pool.dropRefused(time());

@@ -11,8 +11,8 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
 import java.util.List;
@@ -65,8 +65,8 @@ public record ReplicaSnapshot(
         Optional<Long> credibleTarget,
         EpochRules rules,
         Optional<Height> haltHeight) {
-/** The maximum length of {@link #views}. */
-static final int MAX_VIEWS = 16;
+    /** The maximum length of {@link #views}. */
+    static final int MAX_VIEWS = 16;
 
     public ReplicaSnapshot {
         views = List.copyOf(views);

@@ -1,7 +1,7 @@
 package io.quorate.protocol.replica;
 
-import io.quorate.protocol.gossip.StatusSchedule;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.gossip.StatusSchedule;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
@@ -177,7 +177,8 @@ final class StartupGuard {
             viewsObserved += ticks > 1 && !consensus.round().equals(lastRound) ? 1 : 0;
             lastRound = consensus.round();
         }
-        boolean due = isAsking() && (answers.hasUnfinished() || ticks % (RETRY_PERIODS * StatusSchedule.periodTicks(delta)) == 0);
+        boolean due = isAsking()
+                && (answers.hasUnfinished() || ticks % (RETRY_PERIODS * StatusSchedule.periodTicks(delta)) == 0);
         if (due) {
             answers.nextAttempt();
         }

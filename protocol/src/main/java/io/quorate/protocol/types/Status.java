@@ -12,13 +12,7 @@ import java.util.List;
  * @param dissent its votes of past views for subjects that got no quorum; at most {@link #MAX_DISSENT} subjects
  */
 public record Status(
-        Round round,
-        Height finalizedHeight,
-        Round finalizedRound,
-        
-        Signers connected,
-        List<VoteHoldings> dissent) {
-
+        Round round, Height finalizedHeight, Round finalizedRound, Signers connected, List<VoteHoldings> dissent) {
 
     /** Maximum length of {@link #dissent}. */
     public static final int MAX_DISSENT = 24;
@@ -29,7 +23,7 @@ public record Status(
      * @throws IllegalArgumentException if it is too long
      */
     public Status {
-        
+
         dissent = List.copyOf(dissent);
         if (dissent.size() > MAX_DISSENT) {
             throw new IllegalArgumentException("a status has at most " + MAX_DISSENT + " subjects without a quorum");
@@ -37,8 +31,7 @@ public record Status(
     }
 
     /** A status without dissent. */
-    public Status(
-            Round round, Height finalizedHeight, Round finalizedRound,  Signers connected) {
+    public Status(Round round, Height finalizedHeight, Round finalizedRound, Signers connected) {
         this(round, finalizedHeight, finalizedRound, connected, List.of());
     }
 

@@ -163,11 +163,7 @@ class GoldenTest {
                 new Message.VoteMessage(new Vote(NULLIFY, new ValidatorIndex(999), signature(0x57))),
                 new Message.CertificateMessage(FINALIZATION),
                 new Message.TransactionsMessage(Optional.of(ROUND), List.of(TRANSACTION)),
-                new Message.StatusMessage(new Status(
-                        ROUND,
-                        new Height(16),
-                        Round.of(2, 6),
-                        SIGNERS)),
+                new Message.StatusMessage(new Status(ROUND, new Height(16), Round.of(2, 6), SIGNERS)),
                 new Message.VoteRequest(Round.of(1, Long.MAX_VALUE)),
                 new Message.BlockRequest(BLOCK.id()),
                 new Message.RangeRequest(new Height(300), 64),

@@ -76,7 +76,7 @@ class LimitsTest {
                 Subject.notarize(LAST, new View(Long.MAX_VALUE - 1), block.id()),
                 new ValidatorIndex(Integer.MAX_VALUE),
                 LONGEST_SIGNATURE);
-        
+
         Height height = new Height(Long.MAX_VALUE);
         Stream.of(
                         new Message.ProposalMessage(new Proposal(block, vote), Optional.of(certificate)),

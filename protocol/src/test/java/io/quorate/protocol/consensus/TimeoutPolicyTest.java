@@ -59,8 +59,6 @@ class TimeoutPolicyTest {
         }
     }
 
-
-
     @Test
     void aDeltaOfZeroOrOverThirtySecondsIsRefused() {
         assertThatThrownBy(() -> new TimeoutPolicy(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);

@@ -431,8 +431,7 @@ class CatchUpTest {
         PeerId ahead = new PeerId("ahead");
         ValidatorSet set = ValidatorSet.of(List.of(new Validator(PublicKey.of(new byte[32]), new VotingPower(1))));
         peers.connected(ahead, Optional.empty());
-        peers.record(
-                ahead, new Status(Round.of(1, 201), new Height(200), Round.of(1, 200), Signers.none(1)));
+        peers.record(ahead, new Status(Round.of(1, 201), new Height(200), Round.of(1, 200), Signers.none(1)));
         small.onTick(Height.ZERO, set);
         for (long height = 1; height <= 200; height++) {
             small.keep(block(height), block(0));

@@ -1,26 +1,25 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.types.View;
-import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
-import io.quorate.protocol.types.Status;
-import java.util.stream.IntStream;
-import io.quorate.protocol.types.Height;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Status;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.View;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Requests go to one peer after another until one of them answers: consensus.md, Resolver. */
 class ResolverTest {
-
 
     private static final PeerId A = new PeerId("a");
     private static final PeerId B = new PeerId("b");
@@ -28,9 +27,8 @@ class ResolverTest {
 
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();
-private Progress own = Progress.in(Round.of(1, 1), Round.of(1, 0));
-    private final Resolver resolver =
-            new Resolver(peers, VALIDATOR::equals, () -> 0, network);
+    private Progress own = Progress.in(Round.of(1, 1), Round.of(1, 0));
+    private final Resolver resolver = new Resolver(peers, VALIDATOR::equals, () -> 0, network);
 
     @BeforeEach
     void twoPeersAreConnected() {
@@ -43,14 +41,12 @@ private Progress own = Progress.in(Round.of(1, 1), Round.of(1, 0));
         resolver.requestCertificates(Round.of(1, 5), Optional.of(B));
 
         assertThat(network.sent).containsExactly(new RecordingNetwork.Sent(B, new Message.VoteRequest(Round.of(1, 5))));
-        
     }
 
     @Test
     void aBlockIsRequestedAfterAGracePeriodForItsProposal() {
         resolver.requestBlock(block(1), Round.of(1, 1), Optional.of(B));
         assertThat(network.sent).isEmpty();
-        
 
         halfADelta();
 
@@ -63,7 +59,6 @@ private Progress own = Progress.in(Round.of(1, 1), Round.of(1, 0));
         resolver.requestCertificates(Round.of(1, 5), Optional.of(B));
 
         assertThat(network.sent).hasSize(1);
-        
     }
 
     @Test
@@ -83,7 +78,8 @@ private Progress own = Progress.in(Round.of(1, 1), Round.of(1, 0));
         network.sent.clear();
 
         resolver.obtained(B, block(1), block(0));
-        resolver.obtained(Subject.nullify(Round.of(1, 5))); ticks(20);
+        resolver.obtained(Subject.nullify(Round.of(1, 5)));
+        ticks(20);
 
         assertThat(network.sent).isEmpty();
     }
@@ -124,12 +120,11 @@ private Progress own = Progress.in(Round.of(1, 1), Round.of(1, 0));
         resolver.requestCertificates(Round.of(1, 5), Optional.empty());
         network.sent.clear();
 
-        resolver.forgetUpTo(Round.of(1, 5)); ticks(5);
+        resolver.forgetUpTo(Round.of(1, 5));
+        ticks(5);
 
         assertThat(network.messages()).containsExactly(new Message.VoteRequest(Round.of(1, 5)));
     }
-
-
 
     @Test
     void requestsEndAfterManyFailures() {
@@ -173,16 +168,27 @@ private Progress own = Progress.in(Round.of(1, 1), Round.of(1, 0));
         assertThat(network.sent).hasSize(1);
     }
 
-    private void halfADelta() { ticks(4); }
+    private void halfADelta() {
+        ticks(4);
+    }
 
-private void ticks(int count) { for (int tick = 0; tick < count; tick++) { resolver.onTick(own); } }
+    private void ticks(int count) {
+        for (int tick = 0; tick < count; tick++) {
+            resolver.onTick(own);
+        }
+    }
 
-/** A peer shows that it holds a certificate of a view, by a vote in the next. */
-private void shows(PeerId peer, int view) { peers.record(peer, Subject.nullify(Round.of(1, view + 1))); resolver.onShown(peer, own); }
+    /** A peer shows that it holds a certificate of a view, by a vote in the next. */
+    private void shows(PeerId peer, int view) {
+        peers.record(peer, Subject.nullify(Round.of(1, view + 1)));
+        resolver.onShown(peer, own);
+    }
 
-private static RecordingNetwork.Sent request(PeerId peer, int view) { return new RecordingNetwork.Sent(peer, new Message.VoteRequest(Round.of(1, view))); }
+    private static RecordingNetwork.Sent request(PeerId peer, int view) {
+        return new RecordingNetwork.Sent(peer, new Message.VoteRequest(Round.of(1, view)));
+    }
 
-private static BlockId block(int number) {
+    private static BlockId block(int number) {
         return new BlockId(Sha256.hash(("block " + number).getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -215,27 +221,66 @@ private static BlockId block(int number) {
         assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).contains(VALIDATOR);
     }
 
-@Test void aCertificateThatFormsInTimeIsNotRequested() { shows(A, 5); ticks(1); own = Progress.in(Round.of(1, 6), own.finalized()); ticks(20);
+    @Test
+    void aCertificateThatFormsInTimeIsNotRequested() {
+        shows(A, 5);
+        ticks(1);
+        own = Progress.in(Round.of(1, 6), own.finalized());
+        ticks(20);
 
-assertThat(network.sent).isEmpty(); assertThat(resolver.isIdle()).isTrue(); }
+        assertThat(network.sent).isEmpty();
+        assertThat(resolver.isIdle()).isTrue();
+    }
 
-@Test void aPeerThatShowsACertificateAndDoesNotAnswerCostsOneTickAndOneRequest() { shows(A, 5); shows(B, 5);
+    @Test
+    void aPeerThatShowsACertificateAndDoesNotAnswerCostsOneTickAndOneRequest() {
+        shows(A, 5);
+        shows(B, 5);
 
-ticks(2); assertThat(network.sent).containsExactly(request(A, 5)); ticks(1); assertThat(network.sent).containsExactly(request(A, 5), request(B, 5)); ticks(100); assertThat(network.sent).hasSize(2); }
+        ticks(2);
+        assertThat(network.sent).containsExactly(request(A, 5));
+        ticks(1);
+        assertThat(network.sent).containsExactly(request(A, 5), request(B, 5));
+        ticks(100);
+        assertThat(network.sent).hasSize(2);
+    }
 
-@Test void aFloodOfFalseClaimsDelaysNoOtherRoundAndCausesOneRequest() { IntStream.range(10, 10_000).forEach(view -> shows(A, view)); shows(B, 5);
+    @Test
+    void aFloodOfFalseClaimsDelaysNoOtherRoundAndCausesOneRequest() {
+        IntStream.range(10, 10_000).forEach(view -> shows(A, view));
+        shows(B, 5);
 
-ticks(2); assertThat(network.sent).containsExactly(request(A, 9_999), request(B, 5)); }
+        ticks(2);
+        assertThat(network.sent).containsExactly(request(A, 9_999), request(B, 5));
+    }
 
-@Test void theClaimsOfUntrustedPeersDoNotDelayTheRequestToAValidator() { peers.connected(VALIDATOR, Optional.empty()); shows(A, 5); shows(B, 5); shows(VALIDATOR, 5);
+    @Test
+    void theClaimsOfUntrustedPeersDoNotDelayTheRequestToAValidator() {
+        peers.connected(VALIDATOR, Optional.empty());
+        shows(A, 5);
+        shows(B, 5);
+        shows(VALIDATOR, 5);
 
-ticks(2); assertThat(network.sent).containsExactly(request(A, 5), request(VALIDATOR, 5)); }
+        ticks(2);
+        assertThat(network.sent).containsExactly(request(A, 5), request(VALIDATOR, 5));
+    }
 
-@Test void aPeerOfALaterEpochIsAskedForTheEndOfThisOne() { peers.record(A, new Status(Round.of(2, 7), Height.ZERO, Round.of(2, 6), Signers.none(1))); resolver.onShown(A, own);
+    @Test
+    void aPeerOfALaterEpochIsAskedForTheEndOfThisOne() {
+        peers.record(A, new Status(Round.of(2, 7), Height.ZERO, Round.of(2, 6), Signers.none(1)));
+        resolver.onShown(A, own);
 
-ticks(2); assertThat(network.sent).containsExactly(request(A, 0)); }
+        ticks(2);
+        assertThat(network.sent).containsExactly(request(A, 0));
+    }
 
-@Test void aFinalizationThatDoesNotFollowItsNotarizationIsRequestedOnce() { resolver.obtained(Subject.notarize(Round.of(1, 1), View.ZERO, block(1)));
+    @Test
+    void aFinalizationThatDoesNotFollowItsNotarizationIsRequestedOnce() {
+        resolver.obtained(Subject.notarize(Round.of(1, 1), View.ZERO, block(1)));
 
-halfADelta(); assertThat(network.sent).isEmpty(); ticks(100); assertThat(network.messages()).containsExactly(new Message.VoteRequest(Round.of(1, 1))); }
+        halfADelta();
+        assertThat(network.sent).isEmpty();
+        ticks(100);
+        assertThat(network.messages()).containsExactly(new Message.VoteRequest(Round.of(1, 1)));
+    }
 }

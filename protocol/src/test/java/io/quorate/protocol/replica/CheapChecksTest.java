@@ -1,10 +1,10 @@
 package io.quorate.protocol.replica;
 
-import io.quorate.protocol.port.Timer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -105,9 +105,7 @@ class CheapChecksTest {
                 .toArray();
         Subject subject = Solo.notarizes(1, 0, block(0));
 
-        assertThat(solo.votes(subject, voters[0], voters[1])
-                        .resolve()
-                        .sent(Message.BlockRequest.class))
+        assertThat(solo.votes(subject, voters[0], voters[1]).resolve().sent(Message.BlockRequest.class))
                 .isEmpty();
         assertThat(solo.votes(subject, voters[2]).resolve().sent(Message.BlockRequest.class))
                 .hasSize(1);
@@ -236,9 +234,14 @@ class CheapChecksTest {
     }
 
     @Test
-void fiveHundredStatusesOfAPeerThatIsBehindDrawNoAnswer() { solo.certify(Solo.nullifies(1), 0, 1, 2, 3, 4).fire(Timer.Tick.class).fire(Timer.Tick.class); solo.sent.clear();
+    void fiveHundredStatusesOfAPeerThatIsBehindDrawNoAnswer() {
+        solo.certify(Solo.nullifies(1), 0, 1, 2, 3, 4).fire(Timer.Tick.class).fire(Timer.Tick.class);
+        solo.sent.clear();
 
-for (int i = 0; i < 500; i++) { solo.status(other, Solo.round(1), 0, Solo.round(0)); }
+        for (int i = 0; i < 500; i++) {
+            solo.status(other, Solo.round(1), 0, Solo.round(0));
+        }
 
-assertThat(solo.sent).isEmpty(); }
+        assertThat(solo.sent).isEmpty();
+    }
 }

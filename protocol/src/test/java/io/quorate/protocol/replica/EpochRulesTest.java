@@ -159,7 +159,8 @@ class EpochRulesTest {
         Solo solo = inSecondEpoch(10, restarted);
 
         assertThat(solo.delays.get(new Timer.Leader(SECOND))).isEqualTo(Duration.ofSeconds(7 + 2 * 4));
-        solo.fire(Timer.Repair.class); assertThat(solo.delays.get(new Timer.Repair())).isEqualTo(Duration.ofMillis(500));
+        solo.fire(Timer.Repair.class);
+        assertThat(solo.delays.get(new Timer.Repair())).isEqualTo(Duration.ofMillis(500));
     }
 
     @ParameterizedTest

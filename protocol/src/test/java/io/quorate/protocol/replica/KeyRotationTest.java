@@ -334,9 +334,7 @@ class KeyRotationTest {
         // Otherwise some would be verified in order to relay them.
         Signers all = certificate(Subject.nullify(node.round()), 0, 1, 2, 3).signers();
         for (int peer = 0; peer < 4; peer++) {
-            node.from(
-                    peer,
-                    new Message.StatusMessage(new Status(node.round(), store.height(), node.round(), all)));
+            node.from(peer, new Message.StatusMessage(new Status(node.round(), store.height(), node.round(), all)));
         }
         int checks = 0;
         for (int i = 0; i < blocks; i++) {

@@ -127,8 +127,6 @@ class LivenessTest {
         assertThat(solo.lateVoters).containsExactly(new ValidatorIndex(others()[0]));
     }
 
-
-
     @Test
     void junkVotesDoNotCrowdOutUsefulOnes() {
         long[] powers = new long[40];
@@ -145,9 +143,9 @@ class LivenessTest {
         one.votes(nullifies(1), IntStream.range(13, 36).toArray());
         one.sent.clear();
 
-one.from(1, new Message.VoteRequest(round(1)));
+        one.from(1, new Message.VoteRequest(round(1)));
 
-assertThat(one.replica().snapshot().views().get(0).votes())
+        assertThat(one.replica().snapshot().views().get(0).votes())
                 .anyMatch(held -> held.subject().equals(nullifies(1)));
         assertThat(one.sent(Message.VoteMessage.class).stream()
                         .filter(cast -> cast.vote().subject().equals(nullifies(1))))

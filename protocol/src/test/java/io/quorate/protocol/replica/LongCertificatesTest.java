@@ -53,13 +53,13 @@ class LongCertificatesTest {
         assertThat(sentKibibytes()).isBetween(1, 4_400);
     }
 
-
-
     @Test
-void theRebroadcastOfACertificateIsPaidForLikeAnAnswer() { solo.fire(Timer.Leader.class).repairTicks(800);
+    void theRebroadcastOfACertificateIsPaidForLikeAnAnswer() {
+        solo.fire(Timer.Leader.class).repairTicks(800);
 
-// The clock stands still, so all peers share the burst of 8 MiB, which one certificate may overdraw.
-assertThat(sentKibibytes()).isBetween(1, 8_192 + 220); }
+        // The clock stands still, so all peers share the burst of 8 MiB, which one certificate may overdraw.
+        assertThat(sentKibibytes()).isBetween(1, 8_192 + 220);
+    }
 
     @Test
     void aWaitingVoteCountsWithItsSignature() {

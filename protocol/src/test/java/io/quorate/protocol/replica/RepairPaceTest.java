@@ -44,10 +44,6 @@ class RepairPaceTest {
         assertThat(ticksUntil(solo, hasSent)).isEqualTo(ticks);
     }
 
-
-
-
-
     @ParameterizedTest
     @CsvSource({"250, 4", "1000, 4", "10000, 40"})
     void aHistoryRequestIsRepeatedAfterDelta(long deltaMillis, int ticks) {

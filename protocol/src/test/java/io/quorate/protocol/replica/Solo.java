@@ -352,12 +352,19 @@ final class Solo implements Network {
     }
 
     /** Lets the wait before a request pass. */
-Solo resolve() { return repairTicks(2); }
+    Solo resolve() {
+        return repairTicks(2);
+    }
 
-/** Fires the repair timer, of which eight ticks make one Delta. */
-Solo repairTicks(int ticks) { for (int tick = 0; tick < ticks; tick++) { fire(Timer.Repair.class); } return this; }
+    /** Fires the repair timer, of which eight ticks make one Delta. */
+    Solo repairTicks(int ticks) {
+        for (int tick = 0; tick < ticks; tick++) {
+            fire(Timer.Repair.class);
+        }
+        return this;
+    }
 
-static Round round(long view) {
+    static Round round(long view) {
         return Round.of(1, view);
     }
 

@@ -136,9 +136,6 @@ class SplitVotesTest {
 
     private void peerTells(Round finalized, VoteHoldings held) {
         Signers nobody = Signers.none(chain.set.size());
-        solo.from(
-                1,
-                new Message.StatusMessage(
-                        new Status(round(2), new Height(1), finalized, nobody, List.of(held))));
+        solo.from(1, new Message.StatusMessage(new Status(round(2), new Height(1), finalized, nobody, List.of(held))));
     }
 }

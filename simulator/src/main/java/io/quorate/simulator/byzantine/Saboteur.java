@@ -116,11 +116,8 @@ final class Saboteur implements Adversary {
             vote(self, message, out);
         } else if (message instanceof Message.StatusMessage shown && uses(self, Tactic.FALSE_HEIGHTS) && to == victim) {
             Status status = shown.status();
-            out.accept(new Message.StatusMessage(new Status(
-                    status.round(),
-                    new Height(FALSE_HEIGHT),
-                    status.finalizedRound(),
-                    status.connected())));
+            out.accept(new Message.StatusMessage(
+                    new Status(status.round(), new Height(FALSE_HEIGHT), status.finalizedRound(), status.connected())));
         } else if (!(message instanceof Message.BlockResponse && uses(self, Tactic.WITHHOLD_BLOCKS) && to == victim)) {
             out.accept(message);
         }

@@ -23,8 +23,8 @@ final class StatusForger implements Adversary {
             Status status = reported.status();
             Round ahead =
                     new Round(status.round().epoch(), status.round().view().plus(40));
-            out.accept(new Message.StatusMessage(new Status(
-                    ahead, status.finalizedHeight().plus(50), ahead, Signers.none(self.nodes()))));
+            out.accept(new Message.StatusMessage(
+                    new Status(ahead, status.finalizedHeight().plus(50), ahead, Signers.none(self.nodes()))));
         } else if (message instanceof Message.BlockResponse blockResponse) {
             Block forged = Optional.ofNullable(served.get(to))
                     .filter(last ->

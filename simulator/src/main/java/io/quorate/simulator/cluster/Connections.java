@@ -124,13 +124,15 @@ final class Connections implements Network {
     private void check(Message message) {
         node.byzantineBehavior().ifPresent(byzantineBehavior -> byzantineBehavior.sent(message));
         if (node.isHonest()) {
-            
-            message.carriedVote().ifPresent(vote -> resendCheck.sent(vote.subject(), world.queue().now()));
-message.carriedVote().filter(node::isOwn).ifPresent(this::check);
+
+            message.carriedVote()
+                    .ifPresent(vote ->
+                            resendCheck.sent(vote.subject(), world.queue().now()));
+            message.carriedVote().filter(node::isOwn).ifPresent(this::check);
         }
     }
 
-    private void check(Vote vote) { 
+    private void check(Vote vote) {
         int validator = node.validator();
         // consensus.md, Rebroadcast: a node may still repeat the nullify vote of a view that it gave up before the last
         // phase

@@ -16,20 +16,17 @@ import java.util.Set;
  * notice.
  */
 final class ResendCheck {
-/** The time by which a slow disk or busy processors may delay a rebroadcast. */
-private static final long SLACK_MICROS = 10_000_000;
-
-
-
+    /** The time by which a slow disk or busy processors may delay a rebroadcast. */
+    private static final long SLACK_MICROS = 10_000_000;
 
     private final SimulatedJournal journal;
     /** The votes that the node sent in this step. */
     private final Set<Subject> votes = new LinkedHashSet<>();
 
     /** The round of the last nullify vote that the node sent, and when it did. */
-private Optional<Round> nullified = Optional.empty();
+    private Optional<Round> nullified = Optional.empty();
 
-private long nullifiedAt;
+    private long nullifiedAt;
 
     ResendCheck(SimulatedJournal journal) {
         this.journal = journal;
@@ -37,7 +34,8 @@ private long nullifiedAt;
 
     /** The node starts. */
     void begin(long now) {
-        step(); nullifiedAt = now;
+        step();
+        nullifiedAt = now;
     }
 
     /** A step begins. */
@@ -45,8 +43,14 @@ private long nullifiedAt;
         votes.clear();
     }
 
-/** The node sends a vote. */
-void sent(Subject vote, long now) { votes.add(vote); if (vote.kind() == VoteKind.NULLIFY && journal.durable().isDurable(vote)) { nullified = Optional.of(vote.round()); nullifiedAt = now; } }
+    /** The node sends a vote. */
+    void sent(Subject vote, long now) {
+        votes.add(vote);
+        if (vote.kind() == VoteKind.NULLIFY && journal.durable().isDurable(vote)) {
+            nullified = Optional.of(vote.round());
+            nullifiedAt = now;
+        }
+    }
 
     /**
      * Called after a step in which the node started or entered an epoch. Throws a {@link Violation} if it did not send
@@ -66,8 +70,14 @@ void sent(Subject vote, long now) { votes.add(vote); if (vote.kind() == VoteKind
 
     /** Called at each tick. Throws a {@link Violation} if the node should have sent a message by now. */
     void onTick(int node, Replica replica, long now) {
-if (now - nullifiedAt <= SLACK_MICROS || !nullified.equals(Optional.of(replica.round()))) { return; }
-// consensus.md, Rebroadcast: every Delta. A finalization that arrives meanwhile begins that wait again.
-long delta = 1_000 * replica.snapshot().rules().parameters().delta().toMillis();
-if (now - nullifiedAt > SLACK_MICROS + 2 * delta) { throw new Violation(Invariant.RETRANSMISSION, "node " + node + " did not resend " + Subject.nullify(replica.round())); } }
+        if (now - nullifiedAt <= SLACK_MICROS || !nullified.equals(Optional.of(replica.round()))) {
+            return;
+        }
+        // consensus.md, Rebroadcast: every Delta. A finalization that arrives meanwhile begins that wait again.
+        long delta = 1_000 * replica.snapshot().rules().parameters().delta().toMillis();
+        if (now - nullifiedAt > SLACK_MICROS + 2 * delta) {
+            throw new Violation(
+                    Invariant.RETRANSMISSION, "node " + node + " did not resend " + Subject.nullify(replica.round()));
+        }
+    }
 }

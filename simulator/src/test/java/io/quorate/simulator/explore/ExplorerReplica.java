@@ -340,6 +340,10 @@ final class ExplorerReplica implements Network, Observer {
         }
     }
 
-/** Runs the repair timer until every missing block has been requested. */
-void repair() { for (int tick = 0; tick < 5; tick++) { fire(Timer.Repair.class); } }
+    /** Runs the repair timer until every missing block has been requested. */
+    void repair() {
+        for (int tick = 0; tick < 5; tick++) {
+            fire(Timer.Repair.class);
+        }
+    }
 }

@@ -126,7 +126,7 @@ final class ScriptedNetwork {
                 fire(Timer.Leader.class);
                 deliver(goesOn);
                 fire(Timer.ViewEnd.class);
-                
+
                 deliver(goesOn);
             }
         }

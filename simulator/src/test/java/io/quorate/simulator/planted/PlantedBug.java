@@ -166,12 +166,15 @@ public enum PlantedBug {
             "a validator executes every costly proposal, and the timers of the next views do not allow for that",
             advise("protocol.consensus.WastedExecutions", "turnEnded", PlantedAdvice.Skip.class),
             advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class)),
-    CLAIMS_IGNORED("peers that are ahead are not asked for their certificates", advise("protocol.gossip.Resolver", "onShown", PlantedAdvice.Skip.class)),
+    CLAIMS_IGNORED(
+            "peers that are ahead are not asked for their certificates",
+            advise("protocol.gossip.Resolver", "onShown", PlantedAdvice.Skip.class)),
     FETCH_OFF(
             "missing blocks and certificates are not requested",
             advise("protocol.gossip.Resolver", "ask", PlantedAdvice.Skip.class)),
     REBROADCAST_OFF(
-            "nothing is sent again while a view does not end", advise("protocol.gossip.Repair", "rebroadcast", PlantedAdvice.Skip.class)),
+            "nothing is sent again while a view does not end",
+            advise("protocol.gossip.Repair", "rebroadcast", PlantedAdvice.Skip.class)),
     NO_FINALITY_DURING_RECOVERY(
             "a restart finalizes nothing while it reads the journal, so it drops the entries of the next epoch",
             leaveOut("protocol.consensus.Consensus", "restore", "protocol.consensus.Consensus", "progress")),

@@ -21,11 +21,11 @@ import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.ViewHoldings;
 import java.util.Map;
 import java.util.Optional;
 

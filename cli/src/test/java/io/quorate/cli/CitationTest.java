@@ -105,11 +105,11 @@ class CitationTest {
         String source = """
                 /**
                  * See consensus.md,
-                 * Repair. */
+                 * Relay and Fetch. */
                 // consensus.md, Blocks and
                 // execution: why
-                // consensus.md, Repair, which is why
-                // consensus.md, Repair and Nonsense
+                // consensus.md, Relay, which is why
+                // consensus.md, Relay and Nonsense
                 // consensus.md, Relays
                 // consensus.md tells
                 """;

@@ -2,8 +2,8 @@ package io.quorate.chain.slashing;
 
 import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateRecords;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Epoch;
@@ -18,7 +18,7 @@ public final class SlashRecords {
     private SlashRecords() {}
 
     public static long count(ReadableState state) {
-        return Records.getOrDefault(state, COUNT, RecordsProto.Range.getDefaultInstance())
+        return StateRecords.getOrDefault(state, COUNT, RecordsProto.Range.getDefaultInstance())
                 .getNext();
     }
 
@@ -29,7 +29,7 @@ public final class SlashRecords {
     public static void add(Overlay overlay, Slash slash) {
         long number = count(overlay);
         overlay.put(keyOf(number), slash.toBytes());
-        Records.put(overlay, COUNT, RecordsProto.Range.newBuilder().setNext(number + 1));
+        StateRecords.put(overlay, COUNT, RecordsProto.Range.newBuilder().setNext(number + 1));
     }
 
     /** The validators punished for an invalid proposal in an epoch. */
@@ -68,8 +68,8 @@ public final class SlashRecords {
     }
 
     private static Culprits culprits(ReadableState state, Space fault, Epoch epoch) {
-        RecordsProto.Culprits stored =
-                Records.getOrDefault(state, fault.numbered(epoch.number()), RecordsProto.Culprits.getDefaultInstance());
+        RecordsProto.Culprits stored = StateRecords.getOrDefault(
+                state, fault.numbered(epoch.number()), RecordsProto.Culprits.getDefaultInstance());
         return new Culprits(
                 stored.getValidatorsList().stream().map(ValidatorIndex::new).toList());
     }
@@ -80,7 +80,7 @@ public final class SlashRecords {
                 .with(offenders)
                 .members()
                 .forEach(member -> stored.addValidators(member.number()));
-        Records.put(overlay, fault.numbered(epoch.number()), stored);
+        StateRecords.put(overlay, fault.numbered(epoch.number()), stored);
     }
 
     private static StateKey keyOf(long number) {

@@ -3,8 +3,8 @@ package io.quorate.chain.staking;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateRecords;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
@@ -35,7 +35,7 @@ public record ActivationQueue(long first, long next) {
     public record Entry(PublicKey account, Purpose purpose) {}
 
     public static ActivationQueue of(ReadableState state) {
-        RecordsProto.Range stored = Records.getOrDefault(state, BOUNDS, RecordsProto.Range.getDefaultInstance());
+        RecordsProto.Range stored = StateRecords.getOrDefault(state, BOUNDS, RecordsProto.Range.getDefaultInstance());
         return new ActivationQueue(stored.getFirst(), stored.getNext());
     }
 
@@ -47,7 +47,7 @@ public record ActivationQueue(long first, long next) {
     /** Appends an entry and returns its number. */
     public static long enqueue(Overlay overlay, PublicKey account, Purpose purpose) {
         ActivationQueue queue = of(overlay);
-        Records.put(
+        StateRecords.put(
                 overlay,
                 keyOf(queue.next),
                 RecordsProto.Activation.newBuilder()
@@ -58,7 +58,7 @@ public record ActivationQueue(long first, long next) {
     }
 
     public static Optional<Entry> at(ReadableState state, long number) {
-        return Records.find(state, keyOf(number), RecordsProto.Activation.getDefaultInstance())
+        return StateRecords.find(state, keyOf(number), RecordsProto.Activation.getDefaultInstance())
                 .map(stored -> new Entry(
                         Members.key(stored.getAccount()), stored.getPower() ? Purpose.POWER : Purpose.MEMBERSHIP));
     }
@@ -80,7 +80,7 @@ public record ActivationQueue(long first, long next) {
     }
 
     private void store(Overlay overlay) {
-        Records.put(
+        StateRecords.put(
                 overlay, BOUNDS, RecordsProto.Range.newBuilder().setFirst(first).setNext(next));
     }
 

@@ -4,8 +4,8 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateRecords;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
@@ -47,7 +47,7 @@ public record PastSets(Epoch oldest, Epoch current) {
 
     /** The range of kept epochs. The first epoch must have begun. */
     public static PastSets of(ReadableState state) {
-        return Records.find(state, BOUNDS, RecordsProto.Range.getDefaultInstance())
+        return StateRecords.find(state, BOUNDS, RecordsProto.Range.getDefaultInstance())
                 .map(kept -> new PastSets(new Epoch(kept.getFirst()), new Epoch(kept.getNext() - 1)))
                 .orElseThrow(() -> new IllegalStateException("the state has no epoch record"));
     }
@@ -63,7 +63,8 @@ public record PastSets(Epoch oldest, Epoch current) {
 
     public static void first(Overlay overlay, Epoch epoch, ValidatorSet set) {
         overlay.put(membersKey(epoch), members(set));
-        Records.put(overlay, spanKey(epoch), RecordsProto.Epoch.newBuilder().setMembers(epoch.number()));
+        StateRecords.put(
+                overlay, spanKey(epoch), RecordsProto.Epoch.newBuilder().setMembers(epoch.number()));
         new PastSets(epoch, epoch).store(overlay);
     }
 
@@ -81,7 +82,7 @@ public record PastSets(Epoch oldest, Epoch current) {
     public static void next(Overlay overlay, BlockTime end, ValidatorSet set) {
         PastSets now = of(overlay);
         RecordsProto.Epoch ending = span(overlay, now.current).orElseThrow();
-        Records.put(overlay, spanKey(now.current), ending.toBuilder().setEnd(end.millis()));
+        StateRecords.put(overlay, spanKey(now.current), ending.toBuilder().setEnd(end.millis()));
         Epoch next = now.current.next();
         byte[] members = members(set);
         boolean same = Arrays.equals(
@@ -89,7 +90,7 @@ public record PastSets(Epoch oldest, Epoch current) {
         if (!same) {
             overlay.put(membersKey(next), members);
         }
-        Records.put(
+        StateRecords.put(
                 overlay,
                 spanKey(next),
                 RecordsProto.Epoch.newBuilder().setMembers(same ? ending.getMembers() : next.number()));
@@ -141,7 +142,7 @@ public record PastSets(Epoch oldest, Epoch current) {
     }
 
     private void store(Overlay overlay) {
-        Records.put(
+        StateRecords.put(
                 overlay,
                 BOUNDS,
                 RecordsProto.Range.newBuilder()
@@ -167,7 +168,7 @@ public record PastSets(Epoch oldest, Epoch current) {
     }
 
     private static Optional<RecordsProto.Epoch> span(ReadableState state, Epoch epoch) {
-        return Records.find(state, spanKey(epoch), RecordsProto.Epoch.getDefaultInstance());
+        return StateRecords.find(state, spanKey(epoch), RecordsProto.Epoch.getDefaultInstance());
     }
 
     private static StateKey spanKey(Epoch epoch) {

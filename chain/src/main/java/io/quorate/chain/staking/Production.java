@@ -2,8 +2,8 @@ package io.quorate.chain.staking;
 
 import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateRecords;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Epoch;
@@ -17,7 +17,7 @@ public final class Production {
     private Production() {}
 
     public static void count(Overlay overlay, Epoch epoch, ValidatorIndex proposer) {
-        Records.put(
+        StateRecords.put(
                 overlay,
                 keyOf(proposer),
                 RecordsProto.Production.newBuilder()
@@ -28,7 +28,7 @@ public final class Production {
     /** Number of blocks that a validator has proposed in an epoch so far. */
     public static long of(ReadableState state, Epoch epoch, ValidatorIndex proposer) {
         RecordsProto.Production stored =
-                Records.getOrDefault(state, keyOf(proposer), RecordsProto.Production.getDefaultInstance());
+                StateRecords.getOrDefault(state, keyOf(proposer), RecordsProto.Production.getDefaultInstance());
         return stored.getEpoch() == epoch.number() ? stored.getBlocks() : 0;
     }
 

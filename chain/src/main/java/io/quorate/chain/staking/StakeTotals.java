@@ -2,8 +2,8 @@ package io.quorate.chain.staking;
 
 import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateRecords;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
@@ -24,7 +24,7 @@ public record StakeTotals(VotingPower stake, long accounts) {
 
     public static StakeTotals of(ReadableState state) {
         RecordsProto.StakeTotals stored =
-                Records.getOrDefault(state, KEY, RecordsProto.StakeTotals.getDefaultInstance());
+                StateRecords.getOrDefault(state, KEY, RecordsProto.StakeTotals.getDefaultInstance());
         return new StakeTotals(new VotingPower(stored.getStake()), stored.getAccounts());
     }
 
@@ -53,7 +53,7 @@ public record StakeTotals(VotingPower stake, long accounts) {
     }
 
     private void store(Overlay overlay) {
-        Records.put(
+        StateRecords.put(
                 overlay,
                 KEY,
                 RecordsProto.StakeTotals.newBuilder().setStake(stake.units()).setAccounts(accounts));

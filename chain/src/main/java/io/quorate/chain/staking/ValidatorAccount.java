@@ -3,8 +3,8 @@ package io.quorate.chain.staking;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.proto.RecordsProto;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateRecords;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
@@ -68,7 +68,7 @@ public record ValidatorAccount(
     }
 
     public static Optional<ValidatorAccount> find(ReadableState state, PublicKey account) {
-        return Records.find(state, keyOf(account), RecordsProto.ValidatorAccount.getDefaultInstance())
+        return StateRecords.find(state, keyOf(account), RecordsProto.ValidatorAccount.getDefaultInstance())
                 .map(stored -> of(account, stored));
     }
 
@@ -152,7 +152,7 @@ public record ValidatorAccount(
         }
         membershipEntry.ifPresent(stored::setMembershipEntry);
         powerEntry.ifPresent(stored::setPowerEntry);
-        Records.put(overlay, keyOf(account), stored);
+        StateRecords.put(overlay, keyOf(account), stored);
     }
 
     private static ValidatorAccount of(PublicKey account, RecordsProto.ValidatorAccount stored) {

@@ -5,8 +5,8 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.chain.proto.RecordsProto.WindowBounds;
 import io.quorate.chain.proto.RecordsProto.WindowLeaf;
 import io.quorate.chain.state.Overlay;
-import io.quorate.chain.state.Records;
 import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateRecords;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleSet;
 import io.quorate.protocol.port.IndexedTransaction;
@@ -81,7 +81,7 @@ public final class TransactionWindow {
         long known = retireExpired(overlay, before, time, transactions.size());
         long next = before.getNext();
         if (!transactions.isEmpty()) {
-            Records.put(overlay, leafKey(next++), leaf(transactions));
+            StateRecords.put(overlay, leafKey(next++), leaf(transactions));
             IndexedTransaction.write(height, transactions, overlay::put);
         }
         Periods periods = Periods.of(overlay);
@@ -99,7 +99,7 @@ public final class TransactionWindow {
                 .setNext(next)
                 .setOpen(open);
         if (!after.build().equals(before)) {
-            Records.put(overlay, BOUNDS, after);
+            StateRecords.put(overlay, BOUNDS, after);
         }
     }
 
@@ -154,7 +154,7 @@ public final class TransactionWindow {
     }
 
     private static WindowLeaf leaf(ReadableState state, long number) {
-        return Records.find(state, leafKey(number), WindowLeaf.getDefaultInstance())
+        return StateRecords.find(state, leafKey(number), WindowLeaf.getDefaultInstance())
                 .orElseThrow(() -> new IllegalStateException("a leaf of the window is missing"));
     }
 
@@ -173,6 +173,6 @@ public final class TransactionWindow {
     }
 
     private static WindowBounds bounds(ReadableState state) {
-        return Records.getOrDefault(state, BOUNDS, WindowBounds.getDefaultInstance());
+        return StateRecords.getOrDefault(state, BOUNDS, WindowBounds.getDefaultInstance());
     }
 }

@@ -134,7 +134,8 @@ class HostilePeersTest {
         honest.forEach(server -> server.delayTicks = 1);
 
         assertThat(node.run(60)).isEqualTo(RESTORED);
-        assertThat(honest).filteredOn(server -> !server.requests.isEmpty()).hasSize(3);
+        // Each server may have got one request before the omission was noticed.
+        assertThat(honest).filteredOn(server -> server.requests.size() > 1).hasSize(3);
     }
 
     @Test

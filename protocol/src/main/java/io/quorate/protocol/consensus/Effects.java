@@ -55,7 +55,7 @@ public interface Effects {
     /** Sends a certificate to all again. */
     void resend(Certificate certificate);
 
-    /** Persists and relays a certificate that was formed here or received for the first time. */
+    /** Persists a certificate that was formed here or received for the first time. */
     void storeCertificate(Certificate certificate);
 
     /** Persists a block that is not final, because this replica votes for it or holds a certificate of it. */

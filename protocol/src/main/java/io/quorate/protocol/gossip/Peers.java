@@ -38,7 +38,7 @@ public final class Peers {
         private final Optional<PublicKey> validator;
 
         private Optional<Status> status = Optional.empty();
-        private Progress progress = Progress.NONE;
+        private ShownProgress progress = ShownProgress.NONE;
         private Optional<ValidatorSet> indexedBy = Optional.empty();
         private Optional<ValidatorIndex> index = Optional.empty();
         private Optional<Epoch> fullyConnectedIn = Optional.empty();
@@ -143,7 +143,7 @@ public final class Peers {
             awaitingStatus.remove(id);
             boolean all = status.connected().count() == status.connected().setSize();
             setFullyConnected(peer, all ? Optional.of(status.round().epoch()) : Optional.empty());
-            peer.progress = peer.progress.max(Progress.in(status.round(), status.finalizedRound()));
+            peer.progress = peer.progress.max(ShownProgress.in(status.round(), status.finalizedRound()));
         }
     }
 
@@ -151,14 +151,14 @@ public final class Peers {
     void record(PeerId id, Subject vote) {
         Peer peer = peers.get(id);
         if (peer != null) {
-            peer.progress = peer.progress.max(Progress.shownBy(vote));
+            peer.progress = peer.progress.max(ShownProgress.shownBy(vote));
         }
     }
 
     /** Returns the furthest progress that a peer has shown on its connection. */
-    Progress progress(PeerId id) {
+    ShownProgress progress(PeerId id) {
         Peer peer = peers.get(id);
-        return peer == null ? Progress.NONE : peer.progress;
+        return peer == null ? ShownProgress.NONE : peer.progress;
     }
 
     /** Returns the last status of a peer. */

@@ -61,9 +61,9 @@ public final class Repair {
         }
     }
 
-    private Progress progress() {
+    private ShownProgress progress() {
         Round current = consensus.state().round();
-        return Progress.in(current, new Round(current.epoch(), consensus.highestFinalization()));
+        return ShownProgress.in(current, new Round(current.epoch(), consensus.highestFinalization()));
     }
 
     /** Returns this replica's status, with the given votes for subjects that got no quorum. */
@@ -117,7 +117,7 @@ public final class Repair {
     private void rebroadcast(ConsensusState state) {
         // consensus.md, Rebroadcast: a view cannot end while votes are lost, and a peer that has missed the entry
         // certificate has not even entered it.
-        Progress entered = Progress.in(round, Round.GENESIS);
+        ShownProgress entered = ShownProgress.in(round, Round.GENESIS);
         for (PeerId peer : peers.all()) {
             if (entered.isAheadOf(peers.progress(peer))) {
                 state.entry().ifPresent(entry -> server.offer(peer, entry));

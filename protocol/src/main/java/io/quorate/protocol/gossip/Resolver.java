@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * Requests what this replica lacks, from one peer at a time. See consensus.md, Resolver. Times are counted in the ticks
  * of {@link Repair}. Not thread-safe.
  *
- * <p>What a peer has only claimed to hold is requested from that peer, once. What consensus needs is searched for among
+ * <p>What a peer has only claimed to hold is requested from that peer, once for each claim. What consensus needs is searched for among
  * all peers. When the table of searches is full, the search with the most attempts is dropped, and consensus asks again
  * if it still needs the item.
  */
@@ -37,7 +37,7 @@ public final class Resolver {
     private static final int ANSWER_TICKS = Repair.TICKS_PER_DELTA / 2;
 
     private static final int MAX_SEARCHES = 256;
-    private static final int MAX_ATTEMPTS = 40;
+    private static final int MIN_ATTEMPTS = 40;
 
     private final Peers peers;
     private final Predicate<PeerId> isValidator;
@@ -56,7 +56,7 @@ public final class Resolver {
     private Search votes = new Search(Round.GENESIS, Optional.empty());
     private long tick;
 
-    private record Claim(Progress progress, long due) {}
+    private record Claim(ShownProgress progress, long due) {}
 
     private static final class Search {
         /** The item is no longer needed once a later round is final. */
@@ -140,8 +140,8 @@ public final class Resolver {
     }
 
     /** Notes that a peer has sent a vote of its own or a status, which {@link Peers} has recorded. */
-    void onShown(PeerId peer, Progress own) {
-        Progress shown = peers.progress(peer);
+    void onShown(PeerId peer, ShownProgress own) {
+        ShownProgress shown = peers.progress(peer);
         Claim earlier = claims.get(peer);
         // A waiting claim keeps its time, or a replica would never ask while its peers advance quickly.
         if (shown.isAheadOf(own) && (earlier == null || !earlier.progress().isAheadOf(own))) {
@@ -188,11 +188,11 @@ public final class Resolver {
     }
 
     /** Counts a tick, and sends the requests that are due. */
-    void onTick(Progress own) {
+    void onTick(ShownProgress own) {
         tick++;
         askPeersThatAreAhead(own);
         askForOverdueFinalization(own);
-        searches.values().removeIf(search -> search.due <= tick && search.attempts >= MAX_ATTEMPTS);
+        searches.values().removeIf(search -> search.due <= tick && hasAskedEnough(search));
         searches.forEach((request, search) -> {
             if (search.due <= tick) {
                 ask(request, search, tick + ANSWER_TICKS);
@@ -200,7 +200,12 @@ public final class Resolver {
         });
     }
 
-    private void askPeersThatAreAhead(Progress own) {
+    /** A new search would begin with the same peers, so this one must reach all. Half of its attempts may be repetitions. */
+    private boolean hasAskedEnough(Search search) {
+        return search.attempts >= Math.max(MIN_ATTEMPTS, 2 * peers.all().size());
+    }
+
+    private void askPeersThatAreAhead(ShownProgress own) {
         // Untrusted peers take turns among themselves, so that no number of them delays the request to a validator.
         Set<Round> askedOfValidators = new TreeSet<>();
         Set<Round> askedOfOthers = new TreeSet<>();
@@ -220,7 +225,7 @@ public final class Resolver {
     }
 
     /** No vote shows a finalization, and the next status may be seconds away. There may be none, so only one peer is asked. */
-    private void askForOverdueFinalization(Progress own) {
+    private void askForOverdueFinalization(ShownProgress own) {
         unfinalized.headMap(own.finalized(), true).clear();
         Optional<Round> overdue = unfinalized.descendingMap().entrySet().stream()
                 .filter(entry -> entry.getValue() <= tick)
@@ -263,7 +268,7 @@ public final class Resolver {
         Collections.rotate(
                 candidates, ownIndex.getAsInt() + (int) search.round.view().number());
         candidates.removeAll(search.asked);
-        Progress reached = Progress.in(search.round, Round.GENESIS);
+        ShownProgress reached = ShownProgress.in(search.round, Round.GENESIS);
         return candidates.stream()
                 .filter(peer -> !reached.isAheadOf(peers.progress(peer)))
                 .findFirst()

@@ -53,7 +53,7 @@ public final class StatusSchedule {
             periods = 0;
             return peers.all();
         }
-        Progress lastPeriod = Progress.in(before.get().round(), Round.GENESIS);
+        ShownProgress lastPeriod = ShownProgress.in(before.get().round(), Round.GENESIS);
         return peers.all().stream()
                 .filter(peer -> peers.validator(peer, set).isEmpty()
                         || lastPeriod.isAheadOf(peers.progress(peer))

@@ -17,7 +17,7 @@ import java.util.Map;
 final class ShapeCheck {
     /**
      * The most items in all lists of a message, at any depth: the limits of nested lists multiply, and an item of two
-     * bytes takes hundreds on the heap (receipts.md, The binary form).
+     * bytes takes hundreds on the heap (receipts.md, Encoding).
      */
     private static final int MAX_ITEMS = 400_000;
 

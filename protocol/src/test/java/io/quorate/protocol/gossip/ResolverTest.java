@@ -27,7 +27,7 @@ class ResolverTest {
 
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();
-    private Progress own = Progress.in(Round.of(1, 1), Round.of(1, 0));
+    private ShownProgress own = ShownProgress.in(Round.of(1, 1), Round.of(1, 0));
     private final Resolver resolver = new Resolver(peers, VALIDATOR::equals, () -> 0, network);
 
     @BeforeEach
@@ -225,7 +225,7 @@ class ResolverTest {
     void aCertificateThatFormsInTimeIsNotRequested() {
         shows(A, 5);
         ticks(1);
-        own = Progress.in(Round.of(1, 6), own.finalized());
+        own = ShownProgress.in(Round.of(1, 6), own.finalized());
         ticks(20);
 
         assertThat(network.sent).isEmpty();
@@ -282,5 +282,18 @@ class ResolverTest {
         assertThat(network.sent).isEmpty();
         ticks(100);
         assertThat(network.messages()).containsExactly(new Message.VoteRequest(Round.of(1, 1)));
+    }
+
+    @Test
+    void aSearchAsksEveryPeerHoweverManyThereAre() {
+        peers.connected(VALIDATOR, Optional.empty());
+        for (int i = 0; i < 100; i++) {
+            peers.connected(new PeerId("peer" + i), Optional.empty());
+        }
+        resolver.requestCertificates(Round.of(1, 5), Optional.empty());
+
+        ticks(2_000);
+
+        assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).containsAll(peers.all());
     }
 }

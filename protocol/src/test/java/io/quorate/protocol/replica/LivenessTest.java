@@ -54,7 +54,7 @@ class LivenessTest {
     }
 
     @Test
-    void onlyAStatusThatAnnouncesAMissingCertificateWakesTheReplica() {
+    void onlyAStatusThatShowsAMissingCertificateWakesTheReplica() {
         solo.start();
 
         assertThat(solo.isUrgent(others()[0], statusOf(1))).isFalse();
@@ -62,7 +62,7 @@ class LivenessTest {
     }
 
     @Test
-    void aCertificateThatTwoValidatorsAnnounceIsRequestedOnce() {
+    void aCertificateThatTwoValidatorsShowIsRequestedOnce() {
         solo.start();
         solo.from(others()[0], statusOf(2)).from(others()[1], statusOf(2));
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** network.md, Status: what a replica repeats, it repeats more slowly if Delta is longer than a second. */
+/** The period of statuses grows with Delta. */
 class RepairPaceTest {
     private static Solo replica(long deltaMillis) {
         return new Solo(new TestChain(Duration.ofMillis(deltaMillis), Duration.ofHours(1), 1, 1, 1, 1), 0);

@@ -129,7 +129,8 @@ final class Saboteur implements Adversary {
             out.accept(new Message.TransactionsMessage(
                     Optional.of(new Round(vote.round().epoch(), vote.view().next())), List.of()));
         }
-        // The replica repeats the vote of its proposal in answers to statuses, which would undo what became of the
+        // The replica repeats the vote of its proposal in rebroadcasts and answers to vote requests, which would undo
+        // what became of the
         // proposal.
         boolean ofProposal = vote.kind() == VoteKind.NOTARIZE && self.hasProposed(vote.round());
         // A leader that nullifies its own view ends it for everybody.

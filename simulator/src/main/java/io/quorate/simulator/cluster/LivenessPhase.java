@@ -103,8 +103,8 @@ final class LivenessPhase {
         long delta = 1_000 * scenario.chain().deltaMillis();
         long delay =
                 SimulatedNetwork.slowestMicros(scenario.conditions().delays()) + TimelyPhase.computingMicros(scenario);
-        // consensus.md, Repair: the announcement, the request and the certificate; then the block, requested
-        // from one peer after the other. A false announcement postpones the request by a measured round trip, and a
+        // consensus.md, Repair: the vote or status, the request and the certificate; then the block, requested
+        // from one peer after the other. A false claim postpones the request by a tick, and a
         // finalization may follow its notarization by two delays.
         long postponed = scenario.faulty().isEmpty() ? 0 : delta / 8 + 4 * delay;
         long entering = 3 * delta / 8 + 3 * delay + postponed + SLACK_MICROS;

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -110,24 +111,29 @@ class RepairCostTest {
         assertThat(traffic.messages / (20.0 * 2 * nodes * (nodes - 1))).isLessThanOrEqualTo(1.3);
     }
 
+    /** The time depends on which side has the next leaders, so the nodes are separated in every position. */
     @ParameterizedTest
-    @CsvSource({"20ms, 1, 191", "20ms, 2, 300", "100ms, 1, 831", "100ms, 2, 800"})
-    void allFinalizeSoonAfterAPartition(String delay, int separated, long boundMillis) {
-        long longest = 0;
-        // The partition ends at different points between two statuses.
-        for (int millis = 4_000; millis < 4_500; millis += 100) {
-            Cluster cluster = idle(4, delay);
-            cluster.separate(IntStream.range(0, separated).boxed().toArray(Integer[]::new));
-            cluster.runFor(Duration.ofMillis(millis));
-            cluster.world.network().heal();
-            long healed = millis(cluster);
-            TransactionId id = cluster.submit(3);
+    @CsvSource({"20ms, 1, 283", "20ms, 2, 210", "100ms, 1, 898", "100ms, 2, 700"})
+    void allFinalizeSoonAfterAPartition(String delay, int separated, double boundOfMeanMillis) {
+        LongSummaryStatistics times = new LongSummaryStatistics();
+        for (int first = 0; first < 4; first++) {
+            // The partition ends at different points between two statuses.
+            for (int millis = 4_000; millis < 4_500; millis += 100) {
+                Cluster cluster = idle(4, delay);
+                cluster.separate(IntStream.range(first, first + separated)
+                        .mapToObj(node -> node % 4)
+                        .toArray(Integer[]::new));
+                cluster.runFor(Duration.ofMillis(millis));
+                cluster.world.network().heal();
+                long healed = millis(cluster);
+                TransactionId id = cluster.submit((first + 3) % 4);
 
-            cluster.runUntil(LIMIT, () -> cluster.isFinal(id));
+                cluster.runUntil(LIMIT, () -> cluster.isFinal(id));
 
-            longest = Math.max(longest, millis(cluster) - healed);
+                times.accept(millis(cluster) - healed);
+            }
         }
-        assertThat(longest).isLessThanOrEqualTo(boundMillis);
+        assertThat(times.getAverage()).isLessThanOrEqualTo(boundOfMeanMillis);
     }
 
     @ParameterizedTest

@@ -14,34 +14,34 @@ import java.util.List;
  * @param ended the highest round of which it holds a certificate, or view 0 at the start of an epoch
  * @param finalized the highest round of which it holds the finalization
  */
-record Progress(Round ended, Round finalized) {
-    static final Progress NONE = new Progress(Round.GENESIS, Round.GENESIS);
+record ShownProgress(Round ended, Round finalized) {
+    static final ShownProgress NONE = new ShownProgress(Round.GENESIS, Round.GENESIS);
 
     /** Returns the progress of a node that is in the round {@code current}. */
-    static Progress in(Round current, Round finalized) {
+    static ShownProgress in(Round current, Round finalized) {
         View ended = current.view().isAfter(View.ZERO) ? current.view().plus(-1) : View.ZERO;
-        return new Progress(new Round(current.epoch(), ended), finalized);
+        return new ShownProgress(new Round(current.epoch(), ended), finalized);
     }
 
     /** Returns what a vote shows of its author: the notarization that a finalize needs, or else the entry certificate. */
-    static Progress shownBy(Subject vote) {
+    static ShownProgress shownBy(Subject vote) {
         return vote.kind() == VoteKind.FINALIZE
-                ? new Progress(vote.round(), Round.GENESIS)
+                ? new ShownProgress(vote.round(), Round.GENESIS)
                 : in(vote.round(), Round.GENESIS);
     }
 
-    Progress max(Progress other) {
-        return new Progress(
+    ShownProgress max(ShownProgress other) {
+        return new ShownProgress(
                 other.ended.isAfter(ended) ? other.ended : ended,
                 other.finalized.isAfter(finalized) ? other.finalized : finalized);
     }
 
-    boolean isAheadOf(Progress other) {
+    boolean isAheadOf(ShownProgress other) {
         return ended.isAfter(other.ended) || finalized.isAfter(other.finalized);
     }
 
     /** Returns the rounds for which a node with this progress asks a peer with the other. */
-    List<Round> missingFrom(Progress peer) {
+    List<Round> missingFrom(ShownProgress peer) {
         if (peer.ended.epoch().isAfter(ended.epoch())) {
             // The peer answers a request for any round of its previous epoch with the finalization that ended it.
             return List.of(ended);

@@ -7,8 +7,8 @@ import io.quorate.protocol.port.StateKey;
 import java.util.Optional;
 
 /** Reads and writes the entries of the state that hold a message of {@code records.proto}. */
-public final class Records {
-    private Records() {}
+public final class StateRecords {
+    private StateRecords() {}
 
     /** Returns the record under a key. The prototype is any message of its type. */
     public static <M extends Message> Optional<M> find(ReadableState state, StateKey key, M prototype) {

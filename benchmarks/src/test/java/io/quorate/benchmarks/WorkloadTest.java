@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /** Checks that the benchmarks measure operations that succeed. */
+@Tag("full")
 class WorkloadTest {
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = "DROP_PRUNED_VOTE")

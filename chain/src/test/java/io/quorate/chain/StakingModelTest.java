@@ -23,12 +23,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random validator operations and evidence have the same results and lead to the same sets in the ledger and in the
  * reference model.
  */
+@Tag("full")
 class StakingModelTest {
     /** The number of chains. The profile exhaustive runs thousands. */
     private static final int SEQUENCES = Boolean.getBoolean("samples.large") ? 2_000 : 250;

@@ -19,12 +19,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** storage.md, Links and read-only access: what inspects a base path changes nothing, in it or through it. */
+@Tag("full")
 class ReadOnlyCommandsTest {
     private static final List<String> COMMANDS = List.of(
             "forensics --chain CHAIN BASE",

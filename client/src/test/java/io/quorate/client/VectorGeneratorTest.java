@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Writes the vectors of the specification to target/vectors, and compares them with the published ones. The generators
  * state each verdict themselves and never ask the verifier: VectorsTest does that.
  */
+@Tag("full")
 class VectorGeneratorTest {
     @Test
     void thisVersionStillWritesThePublishedVectors() throws IOException {

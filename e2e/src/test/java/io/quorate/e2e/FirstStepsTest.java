@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -131,6 +132,7 @@ class FirstStepsTest {
     }
 
     @Test
+    @Tag("full")
     void theDevChainRunsWithOneValidator() throws Exception {
         int port = TestPorts.free();
         List<String> words = List.of("--chain=dev", "--tmp", "--port=0", "--rpc-port=" + port, "--exit-with-parent");

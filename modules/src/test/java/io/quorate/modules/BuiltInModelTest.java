@@ -23,9 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random transactions have the same results in the ledger and in the reference model. */
+@Tag("full")
 class BuiltInModelTest {
     /** The number of chains. The profile exhaustive runs thousands. */
     private static final int SEQUENCES = Boolean.getBoolean("samples.large") ? 2_000 : 250;

@@ -66,6 +66,7 @@ class DeterminismTest {
 
     /** Another Java version may differ in its collections, text and arithmetic. */
     @Test
+    @Tag("full")
     void anotherJavaVersionGivesTheSameRoots() throws IOException, InterruptedException {
         Optional<Path> other = otherJava();
         assumeTrue(

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,7 @@ class ProposedBlockTest {
     }
 
     @Test
+    @Tag("full")
     void aLongQueueOfPrunedDecisionsLeavesRoomForTransactions() {
         List<String> electors = IntStream.range(1_000, 2_000)
                 .mapToObj(i -> "anna/" + "e".repeat(51) + i)

@@ -27,12 +27,14 @@ import java.util.SortedMap;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A Byzantine proposer fills a block to its limit, and closes decisions from the middle of the index of deadlines.
  * The test searches for the limit, as the proposer would, so it holds whatever is counted.
  */
+@Tag("full")
 class RestoredAtTheLimitTest {
     private static final int DEADLINES = 1_000;
     private static final int CLOSED = 100;

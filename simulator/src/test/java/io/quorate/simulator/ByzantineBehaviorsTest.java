@@ -58,6 +58,7 @@ class ByzantineBehaviorsTest {
                 "OVER_LIMIT",
                 "BAD_TRANSACTION"
             })
+    @Tag("full")
     void misbehaviourWithEvidenceIsFound(BehaviorKind kind) {
         assertThat(run(4, 1, kind).accused()).hasSize(1);
     }
@@ -76,6 +77,7 @@ class ByzantineBehaviorsTest {
         "NULLIFY, never finalizes",
         "BRAG, claims a false height"
     })
+    @Tag("full")
     void onlyTheByzantineNodeShowsItsBehavior(BehaviorKind kind, String behavior) {
         ObservedBehavior observedBehavior = new ObservedBehavior(4);
         assertThat(Simulation.run(scenario(4, 1, kind), observedBehavior).violation())
@@ -92,6 +94,7 @@ class ByzantineBehaviorsTest {
 
     /** Which behaviours are observed depends on the seed. */
     @Test
+    @Tag("full")
     void chameleonSwitchesBetweenSeveralBehaviors() {
         Set<String> seen = new TreeSet<>();
         for (long seed = 77; seed < 82; seed++) {
@@ -107,6 +110,7 @@ class ByzantineBehaviorsTest {
 
     /** Such a run lasts a second, but the second replica in line to submit evidence waits for two. */
     @Test
+    @Tag("full")
     void equivocationInTheLastSecondOfARunIsPunishedToo() {
         for (long seed = 1; seed <= SampleSize.of(3, 8); seed++) {
             RunResult runResult = Simulation.run(
@@ -126,6 +130,7 @@ class ByzantineBehaviorsTest {
     @EnumSource(
             value = BehaviorKind.class,
             names = {"OVER_LIMIT", "BAD_TRANSACTION"})
+    @Tag("full")
     void provableInvalidProposalsArePunishedOncePerEpoch(BehaviorKind kind) {
         TreeSet<Round> rounds = new TreeSet<>();
         RunObserver observer = new RunObserver() {
@@ -155,6 +160,7 @@ class ByzantineBehaviorsTest {
     }
 
     @Test
+    @Tag("full")
     void forgedEvidenceGetsNobodyPunished() {
         int[] evidenceCount = {0};
         RunObserver observer = new RunObserver() {
@@ -175,6 +181,7 @@ class ByzantineBehaviorsTest {
     }
 
     @Test
+    @Tag("full")
     void aCoalitionMayCombineBehaviors() {
         List<BehaviorKind> all =
                 List.of(BehaviorKind.EQUIVOCATE, BehaviorKind.FORGE_EVIDENCE, BehaviorKind.FRAME, BehaviorKind.HALF);
@@ -199,6 +206,7 @@ class ByzantineBehaviorsTest {
     @EnumSource(
             value = BehaviorKind.class,
             names = {"FORGE_CERTIFICATES", "FRAME", "MANGLE", "FORGE_EVIDENCE"})
+    @Tag("full")
     void forgedSignaturesArePenalized(BehaviorKind kind) {
         assertThat(run(7, 2, kind).peerFaults()).isPositive();
     }

@@ -11,12 +11,14 @@ import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Repeats one run, and kills one node before and after each of its disk and network calls. The run includes a journal
  * compaction and changes of epochs, and the node must always recover. {@code -Dsweep.stride=1} kills at every call.
  */
+@Tag("full")
 class CrashSweepTest {
     private static final int STRIDE = Integer.getInteger("sweep.stride", 97);
     private static final long VIEWS = 40;

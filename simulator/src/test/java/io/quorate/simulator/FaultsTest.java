@@ -21,12 +21,14 @@ import java.util.LongSummaryStatistics;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs each fault on its own. It must have its effect, and every invariant must hold. */
+@Tag("full")
 class FaultsTest {
     private final TreeMap<Epoch, TreeSet<Integer>> leaders = new TreeMap<>();
     private final List<String> stops = new ArrayList<>();

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A run depends only on its scenario, and random scenarios stay within the tolerated faults. */
+@Tag("full")
 class MixTest {
     @Test
-    @Tag("full")
     void theSameSeedGivesTheSameEvents() {
         for (long seed = 1; seed <= SampleSize.of(1, 4); seed++) {
             Scenario scenario = RandomMix.of(seed, 30);

@@ -14,10 +14,12 @@ import io.quorate.simulator.scenario.Scenario;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** On a network slower than Delta, views fail only until the replicas have measured its latency. */
+@Tag("full")
 class SlowNetworkTest {
     private static final long VIEWS = 120;
     private static final long LEARNING = 20;

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Snapshot sync among pruning nodes. Every invariant must hold, and the restored validator must vote again. */
+@Tag("full")
 class SnapshotFaultsTest implements RunObserver {
     private static final int NODE = 3;
     private static final Fault PRUNING = new Fault.Pruning(0, 8, 5, List.of(), false);
@@ -162,7 +163,6 @@ class SnapshotFaultsTest implements RunObserver {
         assertThat(stops).containsOnlyOnce("is restarted with --trusted");
     }
 
-    @Tag("full")
     @ParameterizedTest
     @EnumSource
     void oneFaultyServerDoesNotStopAJoin(ServerBehavior behavior) {
@@ -189,7 +189,6 @@ class SnapshotFaultsTest implements RunObserver {
         assertThat(statuses).filteredOn(SyncStatus.Restored.class::isInstance).hasSize(1);
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource({"3, false", "20, true", "61, false", "90, true"})
     void aKillInTheMiddleOfADownloadLosesNothing(int calls, boolean powerLoss) {

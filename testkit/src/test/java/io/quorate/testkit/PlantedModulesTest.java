@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -101,6 +102,7 @@ class PlantedModulesTest {
     }
 
     @Test
+    @Tag("full")
     void aDeterministicModulePassesByzantineValidatorsCrashesAndRestores() {
         ModuleCluster cluster = ModuleCluster.of(new Notes(() -> "fixed"));
         ModuleCluster.Report report = cluster.run(1);

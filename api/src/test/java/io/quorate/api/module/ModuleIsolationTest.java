@@ -34,6 +34,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a module in a jar sees of the node, and what its errors do to its classes: see ledger.md, Modules in jars. */
+@Tag("full")
 class ModuleIsolationTest {
     /** While this system property is set, the initializer of the class {@code Fragile} overflows the stack. */
     private static final String OVERFLOW = "quorate.test.overflow";

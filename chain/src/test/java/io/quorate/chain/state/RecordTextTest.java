@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ class RecordTextTest {
     }
 
     @Test
+    @Tag("full")
     void readsTheSameTextsAsAStrictDecoder() {
         Random random = new Random(1);
         byte[] parts = HexFormat.of().parseHex("41c2a9e282acf09f9a80edbfbdeda0f490ff");

@@ -16,12 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** approvals.md: requesters and approvers of two members, with Quorate's own keys and without ssh-keygen. */
+@Tag("full")
 class ApprovalCommandsTest {
     private static final String DIGEST =
             Sha256.hash("the release".getBytes(StandardCharsets.UTF_8)).toHex();

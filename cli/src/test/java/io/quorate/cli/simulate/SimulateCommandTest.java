@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code quorate simulate} and the replay of its traces. */
+@Tag("full")
 class SimulateCommandTest {
     @TempDir
     Path directory = Path.of("");
@@ -115,7 +116,6 @@ class SimulateCommandTest {
 
     /** With five of seven validators running as twins, some seeds produce contradicting certificates. */
     @Test
-    @Tag("full")
     void aSafetyViolationIsPrintedWithTheGuiltyNodes() {
         CommandResult commandResult = IntStream.rangeClosed(1, 1_000)
                 .filter(SimulateCommandTest::forksEarly)
@@ -343,7 +343,6 @@ class SimulateCommandTest {
     }
 
     @Test
-    @Tag("full")
     void moreThanAHundredNodesRunForFewerBlocks() {
         CommandResult commandResult = run("simulate", "--nodes", "101", "--rounds", "1");
         assertThat(commandResult.status()).isZero();

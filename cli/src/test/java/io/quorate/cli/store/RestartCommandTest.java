@@ -48,12 +48,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** chain-restart.md, More than a third is lost for good: alice's chain is restarted with bob as its only validator. */
+@Tag("full")
 class RestartCommandTest {
     private static final String BOB = " --member @bob.json";
     private static final String EVE = " --member @eve.json";

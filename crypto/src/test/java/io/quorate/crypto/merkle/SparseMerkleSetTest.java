@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class SparseMerkleSetTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 7, 64, 500})
+    @Tag("full")
     void membersAreIncludedAndOthersExcluded(int size) {
         Random random = new Random(size);
         TreeSet<Hash> members = new TreeSet<>();

@@ -14,9 +14,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** consensus.md, Evidence: one Ed25519 equation, the strict unbatched one, on every node. */
+@Tag("full")
 class OneVerdictTest {
     private static final long SEED = 20250101;
     private static final byte[] MESSAGE = {1, 2, 3};

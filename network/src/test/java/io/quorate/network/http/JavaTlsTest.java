@@ -29,6 +29,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A server and a client on a machine without BoringSSL, with the options of {@code config/jvm.options}. They run in a
  * process of their own, because Java reads these options only once.
  */
+@Tag("full")
 class JavaTlsTest {
     @Test
     void aChainOfFourRsa4096CertificatesWorksWithResumptionAndNamesOfAuthoritiesAreNotParsed(@TempDir Path directory)

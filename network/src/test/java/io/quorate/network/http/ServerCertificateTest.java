@@ -8,6 +8,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ class ServerCertificateTest {
         "ec-chain, ec-sec1",
         "ec-chain, ec-sec1-parameters"
     })
+    @Tag("full")
     void theUsualFormsOfKeysAreAcceptedAloneAndInOneFileWithTheChain(String chainFile, String keyFile) {
         String chain = read(chainFile);
         String key = read(keyFile);

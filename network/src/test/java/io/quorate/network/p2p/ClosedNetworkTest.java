@@ -26,9 +26,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** network.md, Admission, over real connections. */
+@Tag("full")
 class ClosedNetworkTest {
     private static final Message STATUS =
             new Message.StatusMessage(new Status(Round.GENESIS, Height.ZERO, Round.GENESIS, Signers.none(1)));

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -54,6 +55,7 @@ class ReconnectionTest {
     }
 
     @Test
+    @Tag("full")
     void simultaneousDialsLeaveOneConnection() throws IOException {
         for (int round = 0; round < 10; round++) {
             int one = TestPeer.freePort();

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -387,6 +388,7 @@ class SubscriptionTest {
 
     /** limits.md, HTTP: slow subscribers are disconnected. */
     @Test
+    @Tag("full")
     void aSubscriberThatDoesNotReadIsDisconnectedWithoutAffectingOthers() throws IOException {
         RpcConfig.Subscriptions shortTimeout = new RpcConfig.Subscriptions(2, 2, 64 << 10, Duration.ofSeconds(5));
         HttpLimits longTimeout =

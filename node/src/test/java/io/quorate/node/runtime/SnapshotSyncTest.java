@@ -36,6 +36,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** network.md, Snapshots: a new node starts from a snapshot, of its peers or in a file, and follows the chain from there. */
 @Execution(ExecutionMode.CONCURRENT) // the tests mostly wait for the timeouts of snapshot sync
+@Tag("full")
 class SnapshotSyncTest {
     private static final int INTERVAL = 5;
     private static final int BLOCKS = 12;
@@ -157,7 +158,6 @@ class SnapshotSyncTest {
     }
 
     /** Without Alice's vote no block becomes final in the end. */
-    @Tag("full")
     @Test
     void aValidatorThatIsLeftBehindFetchesASnapshotKeepsItsJournalAndVotesAgain() throws Exception {
         prepare("alice", "bob", "charlie");
@@ -184,7 +184,6 @@ class SnapshotSyncTest {
         assertThat(cluster.basePath("alice").resolve("restoring")).doesNotExist();
     }
 
-    @Tag("full")
     @Test
     @Timeout(300)
     void theDaemonRestartsFromTheSnapshotByItselfAndFollowsTheChain() throws Exception {

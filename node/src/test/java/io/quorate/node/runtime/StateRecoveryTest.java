@@ -176,6 +176,7 @@ class StateRecoveryTest {
 
     /** The disk may write the sectors of unsynced commits in any order, so one may be lost before others that are there. */
     @Test
+    @Tag("full")
     void aStoreRecoversFromTornAndLostWritesOfCommits() throws IOException {
         int synced;
         Map<String, byte[]> files;

@@ -49,6 +49,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,6 +140,7 @@ class SignerServerTest {
 
     @ParameterizedTest
     @MethodSource("schemes")
+    @Tag("full")
     void everySchemeSignsAndRepeatsItsAnswerAfterARestart(String id) throws Exception {
         scheme = SignatureSchemes.byId(id).orElseThrow();
         start();

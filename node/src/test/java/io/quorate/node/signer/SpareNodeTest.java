@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** signer.md, A spare node. The chain has two validators, so no block becomes final without the signer. */
+@Tag("full")
 class SpareNodeTest {
     private static final TestMember DAVE = TestMember.of("dave", 2);
 

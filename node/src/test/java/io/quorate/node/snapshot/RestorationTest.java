@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** network.md, Snapshots: a snapshot is verified part by part, and an interrupted transfer goes on. */
+@Tag("full")
 class RestorationTest {
     private static final SignatureScheme SCHEME = SnapshotSample.SCHEME;
     private static final Height HEIGHT = SnapshotSample.HEIGHT;

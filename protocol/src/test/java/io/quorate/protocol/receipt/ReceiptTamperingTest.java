@@ -10,9 +10,11 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests with damaged receipts: no change of bytes can prove anything false, and each receipt has only one encoding. */
+@Tag("full")
 class ReceiptTamperingTest {
     private static final EpochChain CHAIN = new EpochChain(new int[] {0, 1}, new int[] {1, 2}, new int[] {2, 3, 4});
     private static final ReceiptVerifier VERIFIER = CHAIN.verifier();

@@ -18,6 +18,7 @@ import io.quorate.protocol.types.Subject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -244,6 +245,7 @@ class RestartTest {
 
     /** Each view has a block that this replica votes for, and is then nullified. */
     @Test
+    @Tag("full")
     void theJournalStaysBoundedWhileNothingBecomesFinal() {
         TestChain shortEpochs = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
         Solo leader = new Solo(shortEpochs, shortEpochs.leader(1)).start();

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +79,7 @@ class StateTreeTest {
     /** Real hashes never share long prefixes, so this test uses artificial paths that differ only in the last bits. */
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13})
+    @Tag("full")
     void pathsWithLongCommonPrefixesWork(long seed) {
         compareOverForks(seed, 120, StateTreeTest::closePath);
     }

@@ -34,12 +34,14 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** consensus.md, Isolation: a module whose results differ between the nodes delays only those who call it. */
+@Tag("full")
 class DisagreementTest {
     private static final String MODULE = "stopwatch";
     private static final Empty EMPTY = Empty.getDefaultInstance();

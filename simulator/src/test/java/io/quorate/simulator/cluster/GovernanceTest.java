@@ -22,11 +22,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** simulation.md, Governance. A run fails unless each of its motions takes effect. */
+@Tag("full")
 class GovernanceTest {
     static Stream<Motion> motions() {
         return Stream.concat(

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests halting all nodes at one height: upgrade.md, Stopping all at one height. */
+@Tag("full")
 class HaltTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -129,7 +130,6 @@ class HaltTest {
 
     /** Blocks above the halt height may be of the next version, which this version must not execute. */
     @Test
-    @Tag("full")
     void aNodeThatIsBehindTakesNoBlocksAboveTheHaltHeight() {
         for (long seed = 1; seed <= SampleSize.of(4, 20); seed++) {
             // With message loss, some blocks get no certificate of their own.

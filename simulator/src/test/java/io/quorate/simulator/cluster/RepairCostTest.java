@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Each bound on recovery is one round trip above the time that is needed if every holder sends each certificate to all
  * peers after Delta/4.
  */
+@Tag("full")
 class RepairCostTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final long NO_EPOCH_END_MILLIS = 600_000;

@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** consensus.md, Signers. Each simulated signer also checks that it never hands out a conflicting pair. */
+@Tag("full")
 class SignerFaultsTest {
     private static RunResult run(long seed, int nodes, List<ByzantineValidator> faulty, List<Fault> faults) {
         RunResult result = Simulation.run(new Scenario(

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dexplore.states=100000000} explores all of them completely, {@code -Dexplore.only=TWO_VIEWS_AND_A_CRASH} runs one
  * instance, and {@code -Dexplore.audited=1} tries a second input sequence for every replica state that has one.
  */
+@Tag("full")
 class ExplorerTest {
     private static final long PLAYS = Long.getLong("explore.plays", 1_000);
     private static final long STATES = Long.getLong("explore.states", 7_000);
@@ -89,7 +90,6 @@ class ExplorerTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
     void noOrderOfEventsBreaksAnInvariant(Instance instance) {
         if (!ONLY.isEmpty() && !List.of(ONLY.split(",")).contains(instance.name())) {
             return;
@@ -150,7 +150,6 @@ class ExplorerTest {
         "REPORTED_VOTES_IGNORED, A_LOST_DISK_AND_AN_HONEST_LEADER",
         "NO_FINALITY_DURING_RECOVERY, A_RESTART_IN_THE_NEXT_EPOCH"
     })
-    @Tag("full")
     void aPlantedBugIsFound(PlantedBug bug, Instance instance) {
         PlantedBug.Planted planted = bug.plant();
         try {

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Explores the rule of consensus.md, Before the first vote of a process. Each build tries a random sample of the
  * choices; {@code -Dlost.all=true} tries all.
  */
+@Tag("full")
 class LostJournalTest {
     private static final int SAMPLE = 400;
 

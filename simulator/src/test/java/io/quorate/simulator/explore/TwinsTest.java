@@ -6,6 +6,7 @@ import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * Honest validators must never disagree or stop for good. Each build tries a random sample; {@code -Dtwins.all=true}
  * tries all combinations, {@code -Dtwins.from=N -Dtwins.to=M} a range of them.
  */
+@Tag("full")
 class TwinsTest {
     private static final boolean ALL = Boolean.getBoolean("twins.all");
     private static final int SAMPLE = Integer.getInteger("twins.sample", 150);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * agreement is lost.
  */
 @Tag("planted")
+@Tag("full")
 class BeyondTolerancePlantedTest {
     @Test
     void anHonestValidatorAccusedByForgedVotesIsReported() {
@@ -26,7 +27,6 @@ class BeyondTolerancePlantedTest {
     }
 
     @Test
-    @Tag("full")
     void anHonestValidatorPunishedOnChainIsReported() {
         with(PlantedBug.ANOTHER_PUNISHED.plant(), () -> {
             RunResult runResult = Simulation.run(BeyondToleranceScenarios.scenario(5, 2, "equivocate", 20, 1));

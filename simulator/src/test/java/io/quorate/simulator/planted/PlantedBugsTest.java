@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each planted bug breaks the expected invariant in a scenario that passes without the bug. */
 @Tag("planted")
+@Tag("full")
 class PlantedBugsTest {
     /** Any change of the protocol shifts the timing of a run, so a scenario is tried with this many seeds. */
     private static final int TIMINGS = 200;
@@ -129,7 +130,6 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @MethodSource("bugsWithStoredScenarios")
-    @Tag("full")
     void everyPlantedBugIsCaught(PlantedBug bug) {
         Catch known = Objects.requireNonNull(KNOWN.get(bug), bug.name());
         assertCaught(bug, known.by(), StoredScenarios.read("planted/" + known.scenario()));
@@ -204,7 +204,6 @@ class PlantedBugsTest {
         "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, 37",
         "COSTLY_BLOCKS_UNGUARDED, REPUTATION, 135"
     })
-    @Tag("full")
     void aSaboteurRevealsThatOneValidatorCanStallOthers(PlantedBug bug, Invariant by, long firstSeed) {
         assertCaughtByOneOf(
                 bug,
@@ -215,7 +214,6 @@ class PlantedBugsTest {
     /** The Byzantine member is otherwise harmless, and so stays in the set. */
     @ParameterizedTest
     @CsvSource({"OWNER_UNCHECKED", "JUDGED_BY_LATER_LIMITS"})
-    @Tag("full")
     void aMemberThatHarmsAnotherIsCaught(PlantedBug bug) {
         assertCaught(
                 bug,
@@ -313,7 +311,6 @@ class PlantedBugsTest {
     /** The nodes write a checkpoint at each block, and lose power at many different calls. */
     @ParameterizedTest
     @CsvSource({"CHECKPOINT_AHEAD_OF_BLOCKS", "LOG_CUT_WITHOUT_CHECKPOINT", "TREE_NOT_RECOVERED"})
-    @Tag("full")
     void stateThatDiffersAfterARestartIsCaught(PlantedBug bug) {
         List<Fault> faults = new ArrayList<>(List.of(new Fault.Checkpoints(0, 1)));
         for (int crash = 0; crash < 60; crash++) {

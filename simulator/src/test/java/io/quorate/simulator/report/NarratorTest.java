@@ -29,9 +29,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reports refer to nodes by their numbers, although a node's index in the validator set changes between epochs. */
+@Tag("full")
 class NarratorTest {
     private static final long ROUNDS = 80;
 

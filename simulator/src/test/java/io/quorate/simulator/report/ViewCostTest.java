@@ -3,9 +3,11 @@ package io.quorate.simulator.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulator.scenario.Costs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** signatures.md, What it costs. All times are virtual. */
+@Tag("full")
 class ViewCostTest {
     @Test
     void votesBeyondTheQuorumAndKnownCertificatesAreNotChecked() {

@@ -12,6 +12,7 @@ import io.quorate.simulator.cluster.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Invalid options are refused with one clear line, and valid ones give the expected scenario. */
@@ -66,6 +67,7 @@ class SimulateOptionsTest {
 
     /** Five rounds would be over before the partition starts, so the run waits for it and heals when it ends. */
     @Test
+    @Tag("full")
     void aPartitionHappensEvenInAShortRun() {
         List<Long> finals = new ArrayList<>();
         List<Long> healed = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.rocksdb.SstFileReader;
 
 /** storage.md, A damaged database: a flipped bit in a table file fails the reads of that data, and nothing else. */
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 class DamagedTableTest {
     private static final int IN_FIRST_ENTRIES = 10;
     private static final int IN_FOOTER = -1;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * network.md, Snapshots, pruning: old blocks are removed, but the blocks that connect the present to genesis are kept.
  */
+@Tag("full")
 class RemovalTest {
     private static final int BLOCKS = 300;
     private static final Height BELOW = new Height(203);

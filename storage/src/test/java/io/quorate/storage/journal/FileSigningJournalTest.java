@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class FileSigningJournalTest {
 
     /** A node must be able to restart with a large journal. */
     @Test
+    @Tag("full")
     void aJournalLargerThanMemoryIsRead() throws IOException {
         Random random = new Random(1);
         Transaction transaction = StoredSamples.transaction(random);

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class RecentStateTest {
 
     /** Small layers, so that checkpoints are written all the time. */
     @Test
+    @Tag("full")
     void everyViewShowsTheStateAtItsHeightWhateverIsWrittenMeanwhile() {
         for (int seed = 0; seed < 8; seed++) {
             Random random = new Random(seed);

@@ -35,6 +35,7 @@ import javax.jmdns.impl.DNSRecord;
 import javax.jmdns.impl.HostInfo;
 import javax.jmdns.impl.constants.DNSConstants;
 import javax.jmdns.impl.util.ByteWrangler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The loopback carries multicast, too. Each run has chains of its own, as several may run on one machine. */
@@ -112,6 +113,7 @@ class MulticastDnsTest {
     }
 
     @Test
+    @Tag("full")
     void nodesFindEachOtherAfterAFloodOfNames() throws IOException {
         ChainId chain = chain(4);
         try (TestPeer alice = start(1, chain);

@@ -30,10 +30,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** network.md, Discovery and Defence: known peers and bans survive a restart. */
+@Tag("full")
 class PeerFilesTest {
     private static final PeerId BOB = TestPeer.key(2).peerId();
     private static final PeerId CHARLIE = TestPeer.key(3).peerId();

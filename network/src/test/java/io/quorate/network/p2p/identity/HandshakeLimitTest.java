@@ -15,11 +15,13 @@ import io.quorate.network.p2p.TestPeer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** network.md, Transport: the length of a TLS handshake, and the end of TLS. */
+@Tag("full")
 class HandshakeLimitTest {
     private static final String PROVIDERS = "io.quorate.network.p2p.identity.TlsTest#providers";
     private static final String TOO_LONG = "the handshake is longer than 4096 bytes";

@@ -35,6 +35,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class TlsFilesTest {
     }
 
     @Test
+    @Tag("full")
     void aRenewedCertificateIsServedOnceBothFilesAreReplaced() throws Exception {
         TestAuthority first = new TestAuthority(directory, "first");
         TestAuthority second = new TestAuthority(directory, "second");

@@ -96,7 +96,8 @@ final class BlockExecutor {
         // The work of an omitted transaction counts too, so that the limit bounds a leader's time.
         hasEvidence |= evidence;
         limitedWork += work;
-        Optional<Rejection> unpaid = spending.charge(state, sender, transaction, scope, result);
+        Optional<Rejection> unpaid =
+                spending.charge(state, sender, senders.kind(transaction), transaction, scope, result);
         if (unpaid.isPresent()) {
             return unpaid.map(Exclusion.OverBudget::new);
         }

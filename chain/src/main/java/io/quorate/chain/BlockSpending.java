@@ -4,6 +4,7 @@ import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.Payer;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.state.Overlay;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
@@ -44,12 +45,13 @@ final class BlockSpending {
     Optional<Rejection> charge(
             ReadableState before,
             Sender sender,
+            Share.Kind kind,
             Transaction transaction,
             ExecutionScope scope,
             TransactionResult result) {
         Optional<Payer> payer = parent.budget().isUnlimited()
                 ? Optional.empty()
-                : StorageCosts.payer(before, sender, transaction, scope, result);
+                : StorageCosts.payer(before, sender, kind, transaction, scope, result);
         if (payer.isEmpty()) {
             return Optional.empty();
         }

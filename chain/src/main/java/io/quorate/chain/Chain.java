@@ -221,7 +221,7 @@ public final class Chain implements Application {
         unsupported(parent).ifPresent(reason -> {
             throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason.message());
         });
-        Senders senders = new Senders(parent);
+        Senders senders = new Senders(parent, modules.forBlock(parent));
         Optional<Rejection> invalid =
                 checkTransactions(senders, context.time(), transactions).or(() -> checkReplays(parent, transactions));
         if (invalid.isPresent()) {
@@ -304,7 +304,7 @@ public final class Chain implements Application {
 
     /** Fills a leader's block. It omits what cannot be paid for, and what exceeds its member's share of the work. */
     private static void fill(BlockExecutor block, Senders senders, List<Transaction> offered, long workPerSource) {
-        WorkShares shares = new WorkShares(offered, workPerSource, transaction -> share(senders, transaction));
+        WorkShares shares = new WorkShares(offered, workPerSource, senders::share);
         for (Transaction transaction : offered) {
             if (shares.isUsedUp(transaction)) {
                 continue;
@@ -322,12 +322,12 @@ public final class Chain implements Application {
     // ledger.md, Transactions: at most once, and only up to its expiry, at most 1 h of block time ahead
     @Override
     public Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction) {
-        return checkInclusion(new Senders(parent), time, transaction);
+        return checkInclusion(senders(parent), time, transaction);
     }
 
     @Override
     public Checks checks(ReadableState state) {
-        Senders senders = new Senders(state);
+        Senders senders = senders(state);
         return new Checks() {
             @Override
             public Optional<Rejection> checkInclusion(BlockTime time, Transaction transaction) {
@@ -336,7 +336,7 @@ public final class Chain implements Application {
 
             @Override
             public Optional<Share> share(Transaction transaction) {
-                return Chain.share(senders, transaction);
+                return senders.share(transaction);
             }
         };
     }
@@ -385,7 +385,7 @@ public final class Chain implements Application {
                                 senders, time, Payer.general(key.member().getName())))
                         // A transaction of the reserved lane may be free, or be paid by an owner. Only executing it
                         // shows which, so a used-up balance does not exclude it here.
-                        .filter(usedUp -> !SenderRights.isInLane(sender, transaction)));
+                        .filter(usedUp -> senders.kind(transaction) == Share.Kind.GENERAL));
     }
 
     @Override
@@ -413,13 +413,13 @@ public final class Chain implements Application {
 
     @Override
     public Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
-        Senders senders = new Senders(state);
+        Senders senders = senders(state);
         Sender sender = senders.get(transaction.sender());
         Optional<Rejection> usedUp = sender.active().stream()
-                .flatMap(key -> StorageCosts.possiblePayers(key, transaction).stream())
+                .flatMap(key -> StorageCosts.possiblePayers(key, senders.kind(transaction), transaction).stream())
                 .flatMap(payer -> checkBalance(senders, time, payer).stream())
                 .findFirst();
-        if (usedUp.isEmpty() || !SenderRights.isInLane(sender, transaction)) {
+        if (usedUp.isEmpty() || senders.kind(transaction) == Share.Kind.GENERAL) {
             return usedUp;
         }
         Optional<GovernanceProto.SignedOwnerRequest> signed =
@@ -438,7 +438,7 @@ public final class Chain implements Application {
         return modules.of(state).flatMap(router -> {
             ExecutionScope scope = BlockExecutor.scope(state, transaction);
             TransactionResult result = trial(router, scope, state, time, transaction, sender);
-            return spending(state, time).charge(state, sender, transaction, scope, result);
+            return spending(state, time).charge(state, sender, senders.kind(transaction), transaction, scope, result);
         });
     }
 
@@ -453,7 +453,7 @@ public final class Chain implements Application {
         if (router.isEmpty()) {
             return Optional.of(missingModule(state));
         }
-        Sender sender = new Senders(state).get(transaction.sender());
+        Sender sender = new Members(state).sender(transaction.sender());
         TransactionResult result = trial(router.get(), new ExecutionScope(state), state, time, transaction, sender);
         return result instanceof TransactionResult.Failed failed
                 ? Optional.of(new Rejection(failed.code(), schemas().message(failed)))
@@ -491,11 +491,11 @@ public final class Chain implements Application {
 
     @Override
     public Optional<Share> share(ReadableState state, Transaction transaction) {
-        return share(new Senders(state), transaction);
+        return senders(state).share(transaction);
     }
 
-    private static Optional<Share> share(Senders senders, Transaction transaction) {
-        return SenderRights.share(senders.get(transaction.sender()), transaction);
+    private Senders senders(ReadableState state) {
+        return new Senders(state, modules.of(state));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.chain;
 
 import io.quorate.chain.state.Overlay;
+import io.quorate.chain.work.Price;
 import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.ReadableState;
@@ -18,6 +19,7 @@ final class ExecutionScope {
     private final Overlay state;
     private final List<Event> events = new ArrayList<>();
     private final ReadableState base;
+    private long prepaidBytes;
     private @Nullable Overlay onFailure;
     private @Nullable Throwable readFailure;
 
@@ -54,6 +56,16 @@ final class ExecutionScope {
 
     WorkMeter meter() {
         return state.meter();
+    }
+
+    /** Adds bytes of storage budget that the transaction spends for later calls, if it succeeds. */
+    void prepay(long bytes) {
+        meter().charge(Price.KIB_PREPAID, (bytes + 1_023) / 1_024);
+        prepaidBytes += bytes;
+    }
+
+    long prepaidBytes() {
+        return prepaidBytes;
     }
 
     List<Event> events() {

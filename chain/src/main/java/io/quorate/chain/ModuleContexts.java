@@ -81,6 +81,13 @@ final class ModuleContexts {
         }
 
         @Override
+        public Optional<PublicKey> ownerKey(String member) {
+            return get(Members.MEMBERS, member)
+                    .filter(found -> !found.getExpelled())
+                    .map(found -> Members.key(found.getOwner()));
+        }
+
+        @Override
         public boolean isExpelled(String member) {
             return getOrDefault(Members.MEMBERS, member).getExpelled();
         }
@@ -98,6 +105,11 @@ final class ModuleContexts {
         @Override
         public <S extends Message> S settings(Class<S> type) {
             return type.cast(host.settings());
+        }
+
+        @Override
+        public void chargeWork(long units) {
+            scope.meter().charge(Price.COMPUTATION, units);
         }
 
         @Override
@@ -191,6 +203,14 @@ final class ModuleContexts {
         @Override
         public PublicKey sender() {
             return transaction.sender();
+        }
+
+        @Override
+        public void prepay(int calls, int bytesEach) {
+            if (calls < 0 || bytesEach < 0) {
+                throw new IllegalArgumentException("a prepayment must not be negative");
+            }
+            scope.prepay(calls * StorageCosts.ofLaterCall(bytesEach));
         }
 
         @Override

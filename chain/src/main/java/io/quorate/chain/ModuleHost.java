@@ -1,10 +1,13 @@
 package io.quorate.chain;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
+import com.google.protobuf.WireFormat;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.staking.ChainRules;
@@ -17,6 +20,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
+import java.io.IOException;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +37,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         ChainModule<S, C, R, Q> module,
         ModuleSchema<S, C, R, Q> schema,
         S settings,
+        List<Integer> prepaidCalls,
         ChainRules rules,
         ModuleErrors errors) {
     /** The causes of an exception can form a cycle. */
@@ -42,7 +47,13 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
             ChainModule<S, C, R, Q> module, ModuleSpec spec, ChainRules rules, ModuleErrors errors) {
         ModuleSchema<S, C, R, Q> schema = module.schema();
         try {
-            return new ModuleHost<>(module, schema, schema.decodeSettings(spec.settings()), rules, errors);
+            return new ModuleHost<>(
+                    module,
+                    schema,
+                    schema.decodeSettings(spec.settings()),
+                    List.copyOf(module.prepaidCalls()),
+                    rules,
+                    errors);
         } catch (Error e) {
             rethrowMachineFault(errors, schema.name(), "schema", e);
             throw new IllegalArgumentException("module " + schema.name() + " cannot decode its settings: " + e, e);
@@ -88,6 +99,20 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
             return Result.of(schema.name(), Objects.requireNonNull(result, "execute returned null"))
                     .encode();
         });
+    }
+
+    /** Whether an operation is a prepaid call of this module. It runs no code of the module, and reads only the framing. */
+    boolean isPrepaid(byte[] operation) {
+        if (prepaidCalls.isEmpty() || !Operation.isFor(schema.name(), operation)) {
+            return false;
+        }
+        try {
+            CodedInputStream call = Operation.envelope(operation).getCall().newCodedInput();
+            int tag = call.readTag();
+            return prepaidCalls.contains(WireFormat.getTagFieldNumber(tag)) && call.skipField(tag) && call.isAtEnd();
+        } catch (IOException | IllegalArgumentException malformed) {
+            return false;
+        }
     }
 
     /** Asks the module about the checked calls of a transaction. */

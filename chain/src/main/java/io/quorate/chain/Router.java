@@ -116,6 +116,15 @@ final class Router implements ModuleChecks {
         return Optional.ofNullable(hosts.get(module));
     }
 
+    boolean isPrepaid(byte[] operation) {
+        for (ModuleHost<?, ?, ?, ?> host : hosts.values()) {
+            if (host.isPrepaid(operation)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The module that an operation names, however malformed the rest is; the empty string if the chain lacks it. */
     String moduleOf(byte[] operation) {
         return Stream.concat(OWN.stream(), hosts.keySet().stream())

@@ -10,9 +10,10 @@ import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingCalls;
-import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.Transaction;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Decides which transactions a key may send, and whose share they use. It does not look at signatures. */
 final class SenderRights {
@@ -43,19 +44,23 @@ final class SenderRights {
                 || (sender.has(Role.OWNER) && isAlone(StakingCalls.MODULE, transaction));
     }
 
-    static Optional<Application.Share> share(Sender sender, Transaction transaction) {
-        return sender.active().map(key -> new Application.Share(key.member().getName(), isInLane(sender, transaction)));
-    }
-
-    /** Whether a member's transaction is a call of governance, a revocation or evidence, which nothing else may crowd out. */
-    static boolean isInLane(Sender sender, Transaction transaction) {
+    /**
+     * Decides whether a member's transaction takes the reserved lane, where nothing else can crowd it out.
+     *
+     * @param isPrepaid whether an operation is a prepaid call of a module
+     */
+    static Share.Kind kind(Sender sender, Transaction transaction, Predicate<byte[]> isPrepaid) {
         // An instance key, the likeliest to leak, must not fill the lane that its revocation takes.
-        return !sender.has(Role.INSTANCE)
-                && transaction.operations().size() == 1
-                && (isAlone(Governance.MODULE, transaction)
-                        || SubmitEvidence.isAloneIn(transaction)
-                        || InstanceKeyRules.isRevocation(
-                                transaction.operations().get(0)));
+        if (sender.has(Role.INSTANCE) || transaction.operations().size() != 1) {
+            return Share.Kind.GENERAL;
+        }
+        byte[] operation = transaction.operations().get(0);
+        if (Operation.isFor(Governance.MODULE, operation)
+                || SubmitEvidence.isAloneIn(transaction)
+                || InstanceKeyRules.isRevocation(operation)) {
+            return Share.Kind.GOVERNANCE;
+        }
+        return isPrepaid.test(operation) ? Share.Kind.PREPAID : Share.Kind.GENERAL;
     }
 
     private static boolean isAlone(String module, Transaction transaction) {

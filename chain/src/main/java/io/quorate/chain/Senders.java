@@ -6,12 +6,15 @@ import io.quorate.chain.members.Payer;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads each sender's key, member and balance once from a state that does not change. These reads are never metered, so no
@@ -22,6 +25,7 @@ final class Senders {
     private static final int MAX_REMEMBERED = 8_192;
 
     private final ReadableState state;
+    private final Optional<Router> modules;
     private final Map<PublicKey, Found> found = new LinkedHashMap<>();
 
     private final Map<Payer, Boolean> usedUp = new LinkedHashMap<>();
@@ -29,7 +33,9 @@ final class Senders {
     /** A sender, and the entries of the state from which it was read. */
     private record Found(Sender sender, List<StateKey> entries) {}
 
-    Senders(ReadableState state) {
+    /** @param modules those in force on the state; empty if this node lacks one */
+    Senders(ReadableState state, Optional<Router> modules) {
+        this.modules = modules;
         this.state = state;
     }
 
@@ -39,6 +45,21 @@ final class Senders {
 
     Sender get(PublicKey key) {
         return find(key).sender();
+    }
+
+    /** The share that a transaction counts against; empty if its sender is no active key. */
+    Optional<Share> share(Transaction transaction) {
+        return get(transaction.sender())
+                .active()
+                .map(key -> new Share(key.member().getName(), kind(transaction)));
+    }
+
+    Share.Kind kind(Transaction transaction) {
+        return SenderRights.kind(
+                get(transaction.sender()),
+                transaction,
+                operation ->
+                        modules.filter(router -> router.isPrepaid(operation)).isPresent());
     }
 
     /** The sender after some changes of this state, which may have revoked it or changed its member. */

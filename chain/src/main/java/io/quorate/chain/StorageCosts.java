@@ -11,6 +11,7 @@ import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.state.Overlay;
 import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Transaction;
@@ -31,9 +32,9 @@ final class StorageCosts {
     private StorageCosts() {}
 
     /** The balances that may have to pay for a transaction. Only for one in a lane does that depend on its execution. */
-    static List<Payer> possiblePayers(Sender.Active sender, Transaction transaction) {
+    static List<Payer> possiblePayers(Sender.Active sender, Share.Kind kind, Transaction transaction) {
         String member = sender.member().getName();
-        if (!SenderRights.isInLane(sender, transaction)) {
+        if (kind != Share.Kind.GOVERNANCE) {
             return List.of(Payer.general(member));
         }
         String governing = Governance.ownerRequest(transaction.operations().get(0))
@@ -50,6 +51,7 @@ final class StorageCosts {
     static Optional<Payer> payer(
             ReadableState before,
             Sender sender,
+            Share.Kind kind,
             Transaction transaction,
             ExecutionScope scope,
             TransactionResult result) {
@@ -62,7 +64,7 @@ final class StorageCosts {
             return Optional.empty();
         }
         Payer general = Payer.general(active.member().getName());
-        if (!SenderRights.isInLane(sender, transaction)) {
+        if (kind == Share.Kind.GENERAL) {
             return Optional.of(general);
         }
         boolean succeeded = result instanceof TransactionResult.Ok;
@@ -81,7 +83,9 @@ final class StorageCosts {
         if (!succeeded) {
             return Optional.of(general);
         }
-        return SubmitEvidence.isAloneIn(transaction) || InstanceKeyRules.isRevocation(operation)
+        return kind == Share.Kind.PREPAID
+                        || SubmitEvidence.isAloneIn(transaction)
+                        || InstanceKeyRules.isRevocation(operation)
                 ? Optional.empty()
                 : Optional.of(Payer.governance(general.member()));
     }
@@ -93,6 +97,11 @@ final class StorageCosts {
 
     private static Optional<Long> sequence(ReadableState state, String member) {
         return new Members(state).find(member).map(Member::getSequence);
+    }
+
+    /** What is paid in advance for a call of this many bytes, which may come alone in its transaction and its block. */
+    static long ofLaterCall(int bytes) {
+        return bytes + TRANSACTION_OVERHEAD + BLOCK_OVERHEAD;
     }
 
     /** The bytes that an executed transaction spends. */
@@ -114,7 +123,7 @@ final class StorageCosts {
                 bytes += field.getKey().length() + field.getValue().getBytes(StandardCharsets.UTF_8).length;
             }
         }
-        return bytes + bytes(scope.state());
+        return bytes + bytes(scope.state()) + scope.prepaidBytes();
     }
 
     private static long bytes(Overlay writes) {

@@ -248,10 +248,10 @@ class MemberKeysTest {
                 .map(transaction ->
                         chain.chain.share(chain.state(), transaction).orElseThrow())
                 .containsExactly(
-                        new Application.Share("b", true),
-                        new Application.Share("b", true),
-                        new Application.Share("b", false),
-                        new Application.Share("b", false));
+                        new Application.Share("b", Application.Share.Kind.GOVERNANCE),
+                        new Application.Share("b", Application.Share.Kind.GOVERNANCE),
+                        new Application.Share("b", Application.Share.Kind.GENERAL),
+                        new Application.Share("b", Application.Share.Kind.GENERAL));
     }
 
     @Test

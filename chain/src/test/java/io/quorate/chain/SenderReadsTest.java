@@ -74,7 +74,7 @@ class SenderReadsTest {
 
         for (Transaction transaction : ofOneSender) {
             assertThat(checks.checkInclusion(chain.time(), transaction)).isEmpty();
-            assertThat(checks.share(transaction)).contains(new Share("b", false));
+            assertThat(checks.share(transaction)).contains(new Share("b", Share.Kind.GENERAL));
         }
         assertSenderWasReadOnce();
     }

@@ -35,7 +35,8 @@ class WorkSharesTest {
         WorkShares shares = new WorkShares(
                 List.of(ofAcme, ofBolt).subList(0, sources),
                 1_000,
-                transaction -> Optional.of(new Application.Share(transaction.equals(ofAcme) ? "acme" : "bolt", false)));
+                transaction -> Optional.of(new Application.Share(
+                        transaction.equals(ofAcme) ? "acme" : "bolt", Application.Share.Kind.GENERAL)));
 
         shares.add(ofAcme, 999);
         assertThat(shares.isUsedUp(ofAcme)).isFalse();

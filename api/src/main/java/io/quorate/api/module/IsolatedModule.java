@@ -39,6 +39,11 @@ record IsolatedModule<S extends Message, C extends Message, R extends Message, Q
     }
 
     @Override
+    public List<Integer> prepaidCalls() {
+        return loader.call(() -> List.copyOf(module.prepaidCalls()));
+    }
+
+    @Override
     public void admit(StateReader state, BlockTime time, List<C> calls) {
         loader.run(() -> module.admit(state, time, calls));
     }

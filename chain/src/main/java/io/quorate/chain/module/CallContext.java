@@ -40,4 +40,13 @@ public interface CallContext extends WriteContext {
      * mistaken for anything else that the key signs.
      */
     boolean verifies(PublicKey key, byte[] message, Signature signature);
+
+    /**
+     * Has the sender's member pay now for later {@linkplain ChainModule#prepaidCalls prepaid calls}, if this transaction
+     * succeeds. It costs work too, and a transaction can afford about 200 MB.
+     *
+     * @param bytesEach the most that one of the calls takes together with its writes, events and result
+     * @throws IllegalArgumentException if a number is negative
+     */
+    void prepay(int calls, int bytesEach);
 }

@@ -46,7 +46,7 @@ import java.util.List;
  *
  * <p><b>Work.</b> Reads, writes, events and their bytes are metered; a transaction can afford about 3,000 small writes.
  * Above the limit it fails with {@code WORK_LIMIT_EXCEEDED}, even if the module catches the exception. The module's own
- * computation is not metered, and the size of its state is not limited: bound both.
+ * computation is metered only by {@link StateReader#chargeWork}, and the size of its state is not limited: bound both.
  *
  * @param <S> the settings in genesis; {@code Empty} if there are none
  * @param <C> a call, usually a message with a {@code oneof}
@@ -80,6 +80,16 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
      * @throws RejectedException to refuse it with a code of the module
      */
     default void check(C call) {}
+
+    /**
+     * The calls that cost no storage budget if they succeed, by their field numbers in the call's message. Always the same.
+     * Such a call takes its member's reserved lane if an operator key sends it alone, with no other field set. Earlier
+     * calls must have paid for it by {@link CallContext#prepay}. The chain does not count: the module must let no more
+     * of these calls succeed than were paid for.
+     */
+    default List<Integer> prepaidCalls() {
+        return List.of();
+    }
 
     /**
      * Decides whether this node may publish a transaction yet. Few modules need it: secret ballots use it to keep an

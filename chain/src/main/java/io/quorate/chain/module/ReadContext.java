@@ -22,6 +22,9 @@ public interface ReadContext extends StateReader {
     /** The account that holds a member's stake, also after its expulsion; empty if there is no such member. */
     Optional<PublicKey> memberAccount(String member);
 
+    /** The address of a member's current owner key; empty if there is no such member, or it was expelled. */
+    Optional<PublicKey> ownerKey(String member);
+
     /**
      * Whether a proposal has expelled a member, even earlier in this block; false if there is no such member. An
      * expulsion is permanent: no key of the member sends a call again, and nobody else gets its name.

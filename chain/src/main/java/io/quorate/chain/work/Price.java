@@ -20,6 +20,12 @@ public enum Price {
     BYTE_READ(4),
     /** A byte of a written entry, a result or an event. It costs more than its time, to bound a block's memory. */
     BYTE_WRITTEN(12),
+
+    /** A unit that a module charges for its own computation. */
+    COMPUTATION(1),
+
+    /** A KiB of storage budget that is paid in advance. It takes no time, but this bounds the debt that one block leaves. */
+    KIB_PREPAID(256),
     /** Checking a signature or a public key, on a chain with Ed25519 keys only. */
     SIGNATURE(100_000),
     /** The same on a chain that accepts post-quantum keys. */

@@ -17,7 +17,7 @@ public interface TransactionCheck {
 
         @Override
         public Optional<Share> share(Transaction transaction) {
-            return Optional.of(new Share(transaction.sender().toHex(), false));
+            return Optional.of(new Share(transaction.sender().toHex(), Share.Kind.GENERAL));
         }
 
         @Override

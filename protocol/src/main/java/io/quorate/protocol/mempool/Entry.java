@@ -19,6 +19,10 @@ record Entry(Verified<Transaction> verified, Share share, long viewNumber, boole
         return verified.value();
     }
 
+    boolean isPrepaid() {
+        return share.kind() == Share.Kind.PREPAID;
+    }
+
     boolean isInLane() {
         return share.lane();
     }

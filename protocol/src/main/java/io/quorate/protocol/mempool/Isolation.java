@@ -190,11 +190,11 @@ public final class Isolation {
     }
 
     /**
-     * The member that a transaction of this share can make a suspect. A lane is exempt: it carries the revocation of the
+     * The member that a transaction of this share can make a suspect. Governance is exempt: it carries the revocation of the
      * key that sends the calls, and calls no module of the user.
      */
     private static Optional<String> suspectable(Share share) {
-        return share.lane() ? Optional.empty() : Optional.of(share.member());
+        return share.kind() == Share.Kind.GOVERNANCE ? Optional.empty() : Optional.of(share.member());
     }
 
     /** Called with the transactions of each final block, whoever proposed it. */

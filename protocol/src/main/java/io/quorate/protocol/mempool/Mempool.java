@@ -116,8 +116,9 @@ public final class Mempool {
             return new Admission.Known();
         }
         Entry entry = new Entry(verified, share, viewNumber, hasEvidence.test(transaction), sequence++);
-        Optional<Admission.Rejected> refused =
-                entry.isInLane() ? makeRoomInLane(entry) : overQuota(entry).or(() -> makeRoom(entry));
+        Optional<Admission.Rejected> refused = entry.isInLane()
+                ? overHalfOfLane(entry).or(() -> makeRoomInLane(entry))
+                : overQuota(entry).or(() -> makeRoom(entry));
         if (refused.isPresent()) {
             return refused.get();
         }
@@ -195,6 +196,28 @@ public final class Mempool {
         return Optional.empty();
     }
 
+    /** Anybody may ask a node to relay prepaid calls, so they must leave room for governance. */
+    private Optional<Admission.Rejected> overHalfOfLane(Entry entry) {
+        if (!entry.isPrepaid()) {
+            return Optional.empty();
+        }
+        List<Entry> prepaid = source(entry).queues().stream()
+                .flatMap(Collection::stream)
+                .filter(Entry::isPrepaid)
+                .toList();
+        long size = entry.transaction().size()
+                + prepaid.stream()
+                        .mapToLong(other -> other.transaction().size())
+                        .sum();
+        if (prepaid.size() < LANE_TRANSACTIONS / 2 && size <= LANE_BYTES / 2) {
+            return Optional.empty();
+        }
+        return rejected(
+                RejectionCode.TOO_MANY_PENDING,
+                "member " + entry.share().member() + " has " + prepaid.size()
+                        + " prepaid calls pending, which may take only half of its lane");
+    }
+
     /** A stolen key must not keep its own revocation out of the lane. */
     private Optional<Admission.Rejected> makeRoomInLane(Entry entry) {
         Source lane = source(entry);
@@ -205,7 +228,7 @@ public final class Mempool {
                 return rejected(
                         RejectionCode.TOO_MANY_PENDING,
                         "member " + entry.share().member() + " has " + lane.count()
-                                + " owner requests, revocations or evidence pending, and its lane is full");
+                                + " owner requests, revocations, prepaid calls or evidence pending, and its lane is full");
             }
             remove(evicted.get().transaction().id());
         }

@@ -178,9 +178,24 @@ public interface Application {
      * The share that a transaction counts against.
      *
      * @param member the name of the sender's member
-     * @param lane whether it takes the member's reserved lane: an owner request, a revocation or evidence
      */
-    record Share(String member, boolean lane) {}
+    record Share(String member, Kind kind) {
+        /** What a transaction is, as far as the limits of the mempool depend on it. */
+        public enum Kind {
+            GENERAL,
+
+            /** A call of governance, the revocation of an instance key, or evidence. */
+            GOVERNANCE,
+
+            /** A call for which its module was paid in advance. */
+            PREPAID
+        }
+
+        /** Whether the transaction takes the member's reserved lane. */
+        public boolean lane() {
+            return kind != Kind.GENERAL;
+        }
+    }
 
     /** The outcome of execution. */
     sealed interface Outcome {

@@ -24,7 +24,7 @@ class TransactionAdmissionTest {
     private static final Optional<Rejection> NO = Optional.of(new Rejection("NO", "refused by the test"));
 
     private final List<String> charged = new ArrayList<>();
-    private Optional<Share> share = Optional.of(new Share("acme", false));
+    private Optional<Share> share = Optional.of(new Share("acme", Share.Kind.GENERAL));
     private Optional<Rejection> refused = Optional.empty();
     private Optional<Rejection> withheld = Optional.empty();
     private boolean hasTimeLeft = true;

@@ -42,7 +42,7 @@ class IsolationTest {
                         like.expiry(),
                         List.of(new byte[1]))
                 .signed(like.signature());
-        shares.put(transaction.id(), new Share(member, lane));
+        shares.put(transaction.id(), new Share(member, lane ? Share.Kind.GOVERNANCE : Share.Kind.GENERAL));
         return transaction;
     }
 

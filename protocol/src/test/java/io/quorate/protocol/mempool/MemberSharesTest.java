@@ -17,10 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How members share the mempool: consensus.md, Mempool. */
 class MemberSharesTest {
     private static final int CAPACITY = 1_000;
-    private static final Share ACME = new Share("acme", false);
-    private static final Share EVIL = new Share("evil", false);
-    private static final Share ACME_LANE = new Share("acme", true);
-    private static final Share EVIL_LANE = new Share("evil", true);
+    private static final Share ACME = new Share("acme", Share.Kind.GENERAL);
+    private static final Share EVIL = new Share("evil", Share.Kind.GENERAL);
+    private static final Share ACME_LANE = new Share("acme", Share.Kind.GOVERNANCE);
+    private static final Share EVIL_LANE = new Share("evil", Share.Kind.GOVERNANCE);
 
     private final Samples samples = new Samples(1);
     private final Transaction like = samples.transaction();
@@ -138,6 +138,17 @@ class MemberSharesTest {
         }
 
         assertThat(mempool.contains(own.id())).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 60_000})
+    void prepaidCallsLeaveHalfOfTheLaneToGovernance(int bytes) {
+        while (add(transaction(honest, List.of(new byte[bytes])), new Share("acme", Share.Kind.PREPAID))) {
+            assertThat(mempool.bytes()).isLessThanOrEqualTo(Mempool.LANE_BYTES / 2);
+        }
+
+        assertThat(mempool.count()).isPositive();
+        assertThat(add(100, honest, ACME_LANE)).hasSizeGreaterThanOrEqualTo(Mempool.LANE_TRANSACTIONS / 2);
     }
 
     @Test

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits and the order of the mempool. {@link MemberSharesTest} tests how members share it. */
 class MempoolTest {
-    private static final Share ACME = new Share("acme", false);
+    private static final Share ACME = new Share("acme", Share.Kind.GENERAL);
 
     /** No transaction in these tests carries evidence. */
     private static boolean accuses(Transaction transaction) {
@@ -317,8 +317,8 @@ class MempoolTest {
                 int sender = random.nextInt(senders.size());
                 Transaction transaction = samples.transaction(
                         senders.get(sender), step + random.nextInt(100), random.nextInt(operationBytes));
-                String code = code(
-                        mempool.add(Verified.trusted(transaction), new Share("member-" + sender / 2, false), step));
+                String code = code(mempool.add(
+                        Verified.trusted(transaction), new Share("member-" + sender / 2, Share.Kind.GENERAL), step));
                 evicted += held.removeIf(one -> !mempool.contains(one.id())) ? 1 : 0;
                 refused += code.equals("MEMPOOL_FULL") ? 1 : 0;
                 if (code.equals("added")) {
@@ -448,7 +448,7 @@ class MempoolTest {
         Mempool mempool = mempool(1_000, 1_000);
         for (int i = 0; i < 400; i++) {
             Transaction costly = of(anna, i, List.of(new byte[20]));
-            mempool.add(Verified.trusted(costly), new Share("evil-" + i % 8, false), 0);
+            mempool.add(Verified.trusted(costly), new Share("evil-" + i % 8, Share.Kind.GENERAL), 0);
         }
         Transaction honest = of(bela, 0, List.of(new byte[bytes]));
         mempool.add(Verified.trusted(honest), ACME, 0);
@@ -467,7 +467,7 @@ class MempoolTest {
         Mempool mempool = mempool(10, 10);
         List<Transaction> own = addAll(mempool, 2);
         Transaction other = samples.transaction();
-        mempool.add(Verified.trusted(other), new Share("bolt", false), 0);
+        mempool.add(Verified.trusted(other), new Share("bolt", Share.Kind.GENERAL), 0);
 
         mempool.remove(List.of(own.get(1).id()));
 

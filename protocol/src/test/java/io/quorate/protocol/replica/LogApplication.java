@@ -122,7 +122,7 @@ class LogApplication implements Application {
     /** Each key is a member of its own. */
     @Override
     public Optional<Share> share(ReadableState state, Transaction transaction) {
-        return Optional.of(new Share(transaction.sender().toHex(), false));
+        return Optional.of(new Share(transaction.sender().toHex(), Share.Kind.GENERAL));
     }
 
     private static StateKey seen(TransactionId id) {

@@ -69,7 +69,8 @@ class SenderRightsTest {
         @Override
         public Optional<Share> share(ReadableState state, Transaction transaction) {
             return Optional.ofNullable(members.get(transaction.sender()))
-                    .map(member -> new Share(member, isEvidence(transaction)));
+                    .map(member ->
+                            new Share(member, isEvidence(transaction) ? Share.Kind.GOVERNANCE : Share.Kind.GENERAL));
         }
     }
 
@@ -178,7 +179,7 @@ class SenderRightsTest {
 
                     @Override
                     public Optional<Share> share(Transaction transaction) {
-                        return Optional.of(new Share(known.get(transaction.sender()), false));
+                        return Optional.of(new Share(known.get(transaction.sender()), Share.Kind.GENERAL));
                     }
                 };
             }

@@ -112,7 +112,8 @@ class VerifierPoolTest {
 
         @Override
         public Optional<Application.Share> share(Transaction transaction) {
-            return Optional.of(new Application.Share(has(transaction, 200) ? "mallory" : "acme", false));
+            return Optional.of(
+                    new Application.Share(has(transaction, 200) ? "mallory" : "acme", Application.Share.Kind.GENERAL));
         }
 
         @Override

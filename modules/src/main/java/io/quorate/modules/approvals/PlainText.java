@@ -4,7 +4,7 @@ import io.quorate.chain.module.Encoding;
 import java.util.Locale;
 
 /** Checks texts that an approver must be able to read as they are (approvals.md, Plain text). */
-final class PlainText {
+public final class PlainText {
     /**
      * The first and last code point of each refused range, in ascending order: controls, line separators, bidirectional controls and
      * invisible characters. Java's character classes would not do, because they change with the version of Unicode.
@@ -29,13 +29,13 @@ final class PlainText {
      * @param what the subject of the error's sentence, such as "a comment"
      * @throws IllegalArgumentException if it is anything else, or its length in UTF-8 is out of range
      */
-    static void requireLine(String what, String text, int minBytes, int maxBytes) {
+    public static void requireLine(String what, String text, int minBytes, int maxBytes) {
         requireLength(what, text, minBytes, maxBytes);
         requireAllowed(what, text);
     }
 
     /** As {@link #requireLine}, for a text that may be empty and may have line feeds. */
-    static void requireLines(String what, String text, int maxBytes) {
+    public static void requireLines(String what, String text, int maxBytes) {
         requireLength(what, text, 0, maxBytes);
         requireAllowed(what, text.replace('\n', ' '));
     }

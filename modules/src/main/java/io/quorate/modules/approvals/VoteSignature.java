@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The signature of a {@link VoteStatement}, with its public key (approvals.md, Signatures). Immutable. */
+/** The signature of a {@link StatementText}, with its public key (approvals.md, Signatures). Immutable. */
 public sealed interface VoteSignature {
     /** Maximum length of the text form, in characters. */
     int MAX_TEXT_LENGTH = 16_384;
@@ -23,14 +23,14 @@ public sealed interface VoteSignature {
     VoterKey key();
 
     /** Whether {@link #key} has signed the statement. Charges work for the check. */
-    boolean verifies(VoteStatement statement, CallContext context);
+    boolean verifies(StatementText statement, CallContext context);
 
     /**
      * Whether {@link #key} has signed the statement.
      *
      * @param scheme the scheme that the chain's genesis names
      */
-    boolean verifies(VoteStatement statement, SignatureScheme scheme);
+    boolean verifies(StatementText statement, SignatureScheme scheme);
 
     /** The text form, which {@link #parse} reads. */
     String toText();
@@ -53,12 +53,12 @@ public sealed interface VoteSignature {
         }
 
         @Override
-        public boolean verifies(VoteStatement statement, CallContext context) {
+        public boolean verifies(StatementText statement, CallContext context) {
             return context.verifies(signature, VoteStatement.NAMESPACE, statement.toBytes());
         }
 
         @Override
-        public boolean verifies(VoteStatement statement, SignatureScheme scheme) {
+        public boolean verifies(StatementText statement, SignatureScheme scheme) {
             return signature.verifies(VoteStatement.NAMESPACE, statement.toBytes());
         }
 
@@ -87,7 +87,7 @@ public sealed interface VoteSignature {
             }
         }
 
-        private static byte[] signedBytes(VoteStatement statement) {
+        private static byte[] signedBytes(StatementText statement) {
             byte[] text = statement.toBytes();
             return ByteBuffer.allocate(TAG.length + text.length)
                     .put(TAG)
@@ -101,12 +101,12 @@ public sealed interface VoteSignature {
         }
 
         @Override
-        public boolean verifies(VoteStatement statement, CallContext context) {
+        public boolean verifies(StatementText statement, CallContext context) {
             return context.verifies(publicKey, signedBytes(statement), signature);
         }
 
         @Override
-        public boolean verifies(VoteStatement statement, SignatureScheme scheme) {
+        public boolean verifies(StatementText statement, SignatureScheme scheme) {
             return scheme.verify(publicKey, signedBytes(statement), signature);
         }
 
@@ -126,7 +126,7 @@ public sealed interface VoteSignature {
     }
 
     /** Signs a statement with one of our own keys. */
-    static VoteSignature sign(Signer signer, VoteStatement statement) {
+    static VoteSignature sign(Signer signer, StatementText statement) {
         return VoterKey.of(signer.publicKey()) instanceof VoterKey.Ssh
                 ? new Ssh(SshSignature.sign(signer, VoteStatement.NAMESPACE, statement.toBytes()))
                 : new PostQuantum(signer.publicKey(), signer.sign(PostQuantum.signedBytes(statement)));

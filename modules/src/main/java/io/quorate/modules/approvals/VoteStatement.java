@@ -1,6 +1,5 @@
 package io.quorate.modules.approvals;
 
-import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Table;
 import io.quorate.protocol.types.ChainId;
@@ -17,7 +16,8 @@ import java.util.Optional;
  * @param comment the empty string if there is none
  */
 public record VoteStatement(
-        ChainId chain, String decision, Request request, String voter, Optional<String> value, String comment) {
+        ChainId chain, String decision, Request request, String voter, Optional<String> value, String comment)
+        implements StatementText {
     /** The namespace of SSH signatures of statements: {@code ssh-keygen -Y sign -n quorate-vote}. */
     public static final String NAMESPACE = "quorate-vote";
 
@@ -59,7 +59,7 @@ public record VoteStatement(
         return comment;
     }
 
-    /** The statement. Each line ends with a line feed. */
+    @Override
     public String text() {
         StringBuilder text = new StringBuilder(value.isPresent() ? "quorate-vote-v1\n" : "quorate-withdrawal-v1\n");
         line(text, "chain", chain.hash().toHex());
@@ -75,11 +75,6 @@ public record VoteStatement(
             line(text, "comment", comment);
         }
         return text.toString();
-    }
-
-    /** The bytes that are signed: {@link #text} in UTF-8. */
-    public byte[] toBytes() {
-        return Encoding.utf8(text());
     }
 
     private static void line(StringBuilder text, String name, String content) {

@@ -32,10 +32,10 @@ final class ResendCheck {
         this.journal = journal;
     }
 
-    /** The node starts. */
-    void begin(long now) {
+    /** The node starts. It may have lost its disk, so only the votes that it sends from now on count. */
+    void begin() {
         step();
-        nullifiedAt = now;
+        nullified = Optional.empty();
     }
 
     /** A step begins. */

@@ -432,7 +432,7 @@ final class SimulatedNode {
             reportKeptBlocks();
         }
         Verifier verifier = cores.verifier();
-        resendCheck.begin(world.queue().now());
+        resendCheck.begin();
         ReplicaConfig config = options.apply(new ReplicaConfig(world.genesis(), World.MEMPOOL)
                 .withDoppelgangerCheck(world.scenario().doppelgangerCheck()));
         // A validator with twins skips the query for its earlier votes. So do all if the cost of views is measured.
@@ -570,7 +570,7 @@ final class SimulatedNode {
 
     private void endStall() {
         if (threads.isPresent() && threads.get().isBlocked()) {
-            resendCheck.begin(world.queue().now());
+            resendCheck.begin();
             threads.get().unblock();
         }
     }

@@ -8,7 +8,6 @@ import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
-import io.quorate.modules.approvals.PlainText;
 import io.quorate.modules.approvals.VoteSignature;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Cast;
@@ -50,8 +49,6 @@ public final class ApprovalsModule implements ChainModule<Settings, Call, Result
 
     /** The ids of this many attempts fit into one entry. */
     private static final int MAX_WAITING = 256;
-
-    private static final int MAX_COMMENT_BYTES = 256;
 
     @Override
     public ModuleSchema<Settings, Call, Result, Query> schema() {
@@ -110,8 +107,7 @@ public final class ApprovalsModule implements ChainModule<Settings, Call, Result
         Openings.checkId(call.getAttempt());
         Vote vote = call.getVote();
         Formats.require(allowed.contains(vote.getChoice()), "the choice of this call must be one of " + allowed);
-        Formats.requireName("a signer", vote.getSigner(), Formats.MAX_PERSON_LENGTH);
-        PlainText.requireLine("a comment", vote.getComment(), 0, MAX_COMMENT_BYTES);
+        Formats.checkVote(vote);
         VoteSignature.of(call.getSignature());
     }
 

@@ -14,6 +14,7 @@ import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,7 +136,8 @@ public final class Attempt {
     KeyHolder opener() {
         return version()
                 .opener(opening(), PolicyKeys.signerOf(stored.getSigned()))
-                .orElseThrow();
+                .orElseThrow(() ->
+                        new IllegalArgumentException("the version does not list the key that opened the attempt"));
     }
 
     boolean hasVote(KeyHolder person) {
@@ -147,6 +149,10 @@ public final class Attempt {
     /** The people who hold a key: at most one in each version. */
     List<KeyHolder> holdersOf(VoterKey key) {
         return holders.getOrDefault(key, List.of());
+    }
+
+    Collection<StoredVote> votes() {
+        return votes.values();
     }
 
     Set<VoterKey> votingKeys() {

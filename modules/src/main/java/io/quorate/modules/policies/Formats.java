@@ -5,6 +5,8 @@ import com.google.protobuf.Message;
 import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.modules.approvals.PlainText;
+import io.quorate.modules.proto.ApprovalsProto.Vote;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -15,6 +17,8 @@ final class Formats {
 
     /** The longest name of a person or group, in characters. */
     static final int MAX_PERSON_LENGTH = 64;
+
+    private static final int MAX_COMMENT_BYTES = 256;
 
     private Formats() {}
 
@@ -41,6 +45,11 @@ final class Formats {
         if (name.startsWith(" ") || name.endsWith(" ") || name.contains("  ")) {
             throw new IllegalArgumentException("the name of " + what + " may have only single spaces between words");
         }
+    }
+
+    static void checkVote(Vote vote) {
+        requireName("a signer", vote.getSigner(), MAX_PERSON_LENGTH);
+        PlainText.requireLine("a comment", vote.getComment(), 0, MAX_COMMENT_BYTES);
     }
 
     static void requireHash(String what, ByteString hash) {

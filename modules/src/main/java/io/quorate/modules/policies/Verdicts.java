@@ -22,7 +22,12 @@ public final class Verdicts {
 
     /** The verdict on an attempt at a time. */
     public static Verdict of(Attempt attempt, BlockTime time) {
-        Status status = status(attempt, time);
+        return of(attempt, time, time);
+    }
+
+    /** For audits: only the end of the validity is compared with {@code validAt}. */
+    static Verdict of(Attempt attempt, BlockTime time, BlockTime validAt) {
+        Status status = status(attempt, time, validAt);
         Verdict.Builder verdict = Verdict.newBuilder().setAttempt(attempt.id()).setStatus(status);
         if (status == Status.LAPSED) {
             verdict.setLapse(endOfApprovals(attempt, time).orElse(Lapse.TOO_FEW_KEYS));
@@ -47,11 +52,15 @@ public final class Verdicts {
     }
 
     static Status status(Attempt attempt, BlockTime time) {
+        return status(attempt, time, time);
+    }
+
+    private static Status status(Attempt attempt, BlockTime time, BlockTime validAt) {
         if (attempt.state().hasCancellation()) {
             return Status.CANCELLED;
         }
         Request request = attempt.opening().getRequest();
-        if (request.hasValidUntil() && time.millis() >= request.getValidUntil()) {
+        if (request.hasValidUntil() && validAt.millis() >= request.getValidUntil()) {
             return Status.EXPIRED;
         }
         if (attempt.isAmendment() && !attempt.isUnderCurrentVersion()) {
@@ -83,7 +92,7 @@ public final class Verdicts {
         return attempt.state().getHasSuccessor() ? Optional.of(Lapse.LATER_ATTEMPT) : Optional.empty();
     }
 
-    private static boolean meetsThreshold(Attempt attempt, Predicate<KeyHolder> counts) {
+    static boolean meetsThreshold(Attempt attempt, Predicate<KeyHolder> counts) {
         return attempt.versions().stream().allMatch(version -> meetsThreshold(attempt, version, counts));
     }
 

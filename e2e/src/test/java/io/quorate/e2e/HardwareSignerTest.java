@@ -182,7 +182,7 @@ class HardwareSignerTest {
                                 "NODE_ID",
                                 PeerIds.of(DAVE.nodes().get(0).publicKey()) + ","
                                         + PeerIds.of(DAVE.nodes().get(1).publicKey()))
-                + " --exit-with-parent --listen-addr 127.0.0.1 --port " + port + " --prometheus-port "
+                + " --listen-addr 127.0.0.1 --port " + port + " --prometheus-port "
                 + signerHttp.url().getPort();
         processes.put(
                 "signer",

@@ -7,10 +7,10 @@ import java.io.InputStream;
  * Ends this process when its parent process ends, for whatever reason. The parent holds a pipe to our standard input,
  * which then closes.
  */
-public final class ParentWatch {
+final class ParentWatch {
     private ParentWatch() {}
 
-    public static void start(InputStream in) {
+    static void start(InputStream in) {
         Thread watch = new Thread(
                 () -> {
                     try {

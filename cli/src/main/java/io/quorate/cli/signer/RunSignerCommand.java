@@ -1,7 +1,6 @@
 package io.quorate.cli.signer;
 
 import io.quorate.cli.node.Logging;
-import io.quorate.cli.node.ParentWatch;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.config.LogConfig;
@@ -72,9 +71,6 @@ final class RunSignerCommand implements Callable<Integer> {
     @Option(names = "--log-format", paramLabel = "text|json", description = "The log format. Default: text.")
     private LogConfig.Format format = LogConfig.Format.TEXT;
 
-    @Option(names = "--exit-with-parent", hidden = true, description = "Stop when standard input ends.")
-    private boolean exitWithParent;
-
     RunSignerCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -99,9 +95,6 @@ final class RunSignerCommand implements Callable<Integer> {
             SignerServer.checkPorts(listen.get(), http.get(), problems);
         }
         problems.requireNone();
-        if (exitWithParent) {
-            ParentWatch.start(terminal.in());
-        }
         Logging.configure(new LogConfig("info", new TreeMap<>(), format));
         try (SignerServer server = SignerServer.start(
                 home.orElseThrow(), chain.orElseThrow(), pinned, listen.orElseThrow(), http.orElseThrow())) {

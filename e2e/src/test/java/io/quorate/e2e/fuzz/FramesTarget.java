@@ -101,11 +101,11 @@ final class FramesTarget implements FuzzTarget {
         MessageReader reader = new MessageReader(CODEC, new Traffic(), partial, () -> ResourceScope.LOCAL, task -> {});
         List<Bytes> messages = new ArrayList<>();
         for (Frame frame : frames) {
-            var result = decoded(() -> reader.read(frame));
+            var result = decoded(() -> reader.read(frame).map(CODEC::decode));
             if (result.isEmpty()) {
                 break;
             }
-            result.get().ifPresent(received -> messages.add(Bytes.of(CODEC.encode(received.message()))));
+            result.get().ifPresent(received -> messages.add(Bytes.of(CODEC.encode(received))));
         }
         reader.close();
         require(partial.bytes() == 0, "a closed connection holds no memory");

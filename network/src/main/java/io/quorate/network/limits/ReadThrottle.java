@@ -37,6 +37,9 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     /** Whether a task is being charged, within which others must not be charged again. */
     private boolean charging;
 
+    /** Whether the pause lasts until {@link #proceed}. */
+    private boolean suspended;
+
     private long pauses;
     private @Nullable Future<?> pause;
 
@@ -97,6 +100,35 @@ public final class ReadThrottle extends ChannelDuplexHandler {
             delay(channel, Math.max(1, throttle.time.waitNanos(throttle.scope.get())));
         }
         return throttle != null;
+    }
+
+    /** Pauses reading until {@link #proceed} is called. */
+    public static void suspend(Channel channel) {
+        ReadThrottle throttle = channel.pipeline().get(ReadThrottle.class);
+        if (throttle != null) {
+            if (throttle.pause != null) {
+                throttle.pause.cancel(false);
+            }
+            throttle.pause = channel.newPromise();
+            throttle.suspended = true;
+            channel.config().setAutoRead(false);
+        }
+    }
+
+    /** Ends a suspension. Reading goes on in the connection's next turn. */
+    public static void proceed(Channel channel) {
+        ReadThrottle throttle = channel.pipeline().get(ReadThrottle.class);
+        if (throttle != null && throttle.suspended) {
+            throttle.suspended = false;
+            throttle.pause = null;
+            endTurn(channel);
+        }
+    }
+
+    /** Whether an open connection waits for {@link #proceed}. */
+    public static boolean isSuspended(Channel channel) {
+        ReadThrottle throttle = channel.pipeline().get(ReadThrottle.class);
+        return throttle != null && throttle.suspended && channel.isActive();
     }
 
     /** Number of pauses of a connection that have ended. If it is the same twice and none lasts, reading was not paused. */

@@ -151,6 +151,8 @@ final class Connector implements AutoCloseable {
                         this::scheduleForwarding),
                 limits,
                 new PartialMessages(limits.capacity(Resource.PARTIAL_MESSAGES), System::nanoTime),
+                // One thread more than event loops, so that there are always at least two.
+                new DecoderPool(codec, limits, config.limits().eventLoops() + 1),
                 penalties,
                 dialer::wake);
     }
@@ -432,6 +434,7 @@ final class Connector implements AutoCloseable {
         mdns.ifPresent(MulticastDns::close);
         server.close().awaitUninterruptibly(STOP_TIMEOUT_MS);
         channels.close().awaitUninterruptibly(STOP_TIMEOUT_MS);
+        environment.decoders().close();
         stopThreads();
     }
 

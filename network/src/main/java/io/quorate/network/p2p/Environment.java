@@ -31,6 +31,7 @@ record Environment(
         PeerExchange peerExchange,
         LimitTree limits,
         PartialMessages partial,
+        DecoderPool decoders,
         Penalties penalties,
         Runnable redial) {
     /** Receives reports of peers' faults. */

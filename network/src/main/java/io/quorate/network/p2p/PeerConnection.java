@@ -28,6 +28,7 @@ import io.quorate.protocol.limits.Lease;
 import io.quorate.protocol.limits.Rate;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
@@ -481,22 +482,64 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         ReadThrottle.delay(channel, pause);
-        Optional<MessageReader.Received> received;
+        byte[] bytes;
+        Message message;
         try {
-            received = read(frame);
+            Optional<byte[]> encoded = read(frame);
+            if (encoded.isEmpty()) {
+                return;
+            }
+            bytes = encoded.get();
+            if (bytes.length > DecoderPool.MAX_INLINE_BYTES) {
+                decodeInPool(bytes);
+                return;
+            }
+            message = environment.codec().decode(bytes);
         } catch (IllegalArgumentException e) {
             fault(PeerFault.MALFORMED, String.valueOf(e.getMessage()));
             return;
         }
         // Outside the try block: an error in the listener is this node's fault, not the peer's.
-        received.filter(whole -> decision.receives(whole.message()))
-                .ifPresent(whole -> environment.listener().received(id, whole.message(), whole.bytes()));
+        deliver(message, bytes.length);
+    }
+
+    /** Nothing more is read meanwhile, so the messages of a connection keep their order and cannot pile up. */
+    private void decodeInPool(byte[] bytes) {
+        int length = bytes.length;
+        ReadThrottle.suspend(channel);
+        environment
+                .decoders()
+                .decode(scope, bytes)
+                .whenCompleteAsync(
+                        (message, failure) -> onDecoded(failure == null ? message : Optional.empty(), length, failure),
+                        channel.eventLoop());
+    }
+
+    private void onDecoded(Optional<Message> message, int bytes, @Nullable Throwable failure) {
+        ReadThrottle.proceed(channel);
+        if (failure instanceof IllegalArgumentException) {
+            fault(PeerFault.MALFORMED, String.valueOf(failure.getMessage()));
+        } else if (failure != null) {
+            fail(failure);
+        } else if ((!closing || successor != null) && environment.peerTable().isConnected(id)) {
+            try {
+                ReadThrottle.charged(channel, () -> message.ifPresent(decoded -> deliver(decoded, bytes)));
+            } catch (RuntimeException e) {
+                fail(e);
+            }
+        }
+    }
+
+    private void deliver(Message message, int bytes) {
+        if (decision.receives(message)) {
+            environment.listener().received(id, message, bytes);
+        }
     }
 
     /**
      * The message that the frame completes, if any; throws {@link IllegalArgumentException} if the frame is invalid.
      */
-    private Optional<MessageReader.Received> read(Frame frame) {
+    private Optional<byte[]> read(Frame frame) {
         return switch (frame.kind()) {
             case MESSAGE, BEGIN, MORE -> messages.read(frame);
             case PEERS -> {

@@ -58,6 +58,7 @@ final class TestEnvironment {
                         () -> {}),
                 new LimitTree(Clocks.system()),
                 new PartialMessages(new Capacity(Resource.PARTIAL_MESSAGES.limit()), System::nanoTime),
+                new DecoderPool(MessageCodec.within(Limits.WIDEST), new LimitTree(Clocks.system()), 1),
                 (peer, peerFault, reason) -> {},
                 () -> {});
     }

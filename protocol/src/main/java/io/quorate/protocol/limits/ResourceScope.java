@@ -135,7 +135,7 @@ public final class ResourceScope {
     }
 
     /** The name of the member that the scope is, or is within. */
-    Optional<String> memberName() {
+    public Optional<String> memberName() {
         return path.size() > 2 && path.get(2).level == Level.MEMBER ? Optional.of(path.get(2).name) : Optional.empty();
     }
 

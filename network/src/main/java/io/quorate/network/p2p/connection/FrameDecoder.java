@@ -71,6 +71,9 @@ public final class FrameDecoder extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        if (ReadThrottle.isSuspended(ctx.channel())) {
+            return;
+        }
         if (framesLeft > 0 || !ReadThrottle.endTurn(ctx.channel())) {
             decodeFrame(in, out);
             framesLeft -= out.size();

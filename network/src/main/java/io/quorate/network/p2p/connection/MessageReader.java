@@ -2,7 +2,6 @@ package io.quorate.network.p2p.connection;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.protocol.limits.ResourceScope;
-import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,12 +11,9 @@ import java.util.function.Supplier;
 
 /** Reads the messages of one peer from its frames: short ones whole, long ones in chunks. Event loop only. */
 public final class MessageReader {
-    private final MessageCodec codec;
+
     private final Traffic traffic;
     private final Map<Integer, Reassembly> lanes = new HashMap<>();
-
-    /** A message, and the length of its encoding. */
-    public record Received(Message message, int bytes) {}
 
     /** @param scope the peer's current scope */
     public MessageReader(
@@ -26,7 +22,7 @@ public final class MessageReader {
             PartialMessages partial,
             Supplier<ResourceScope> scope,
             Executor eventLoop) {
-        this.codec = codec;
+
         this.traffic = traffic;
         for (Priority priority : Priority.values()) {
             lanes.put(priority.code(), new Reassembly(codec, priority, partial, scope, eventLoop));
@@ -36,17 +32,18 @@ public final class MessageReader {
     /**
      * Reads a frame that {@linkplain FrameKind#carriesMessage carries a message} or a part of one.
      *
-     * @return the message that the frame completes, if any
+     * @return the encoded message that the frame completes, if any
      * @throws IllegalArgumentException if the frame is invalid
      */
-    public Optional<Received> read(Frame frame) {
+    public Optional<byte[]> read(Frame frame) {
         ByteBuf content = frame.content();
         Optional<byte[]> whole = switch (frame.kind()) {
             case BEGIN -> lane(content).begin(content);
             case MORE -> lane(content).more(content);
             default -> Optional.of(frame.bytes());
         };
-        return whole.map(this::decode);
+        whole.ifPresent(this::count);
+        return whole;
     }
 
     private Reassembly lane(ByteBuf content) {
@@ -54,10 +51,8 @@ public final class MessageReader {
         return Optional.ofNullable(lanes.get(lane)).orElseThrow(() -> new IllegalArgumentException("no lane " + lane));
     }
 
-    private Received decode(byte[] bytes) {
-        MessageKind kind = MessageKind.ofFirstByte(Byte.toUnsignedInt(bytes[0]));
-        traffic.received(kind, Frame.HEADER_BYTES + bytes.length);
-        return new Received(codec.decode(bytes), bytes.length);
+    private void count(byte[] bytes) {
+        traffic.received(MessageKind.ofFirstByte(Byte.toUnsignedInt(bytes[0])), Frame.HEADER_BYTES + bytes.length);
     }
 
     /** Releases the partly received messages. */

@@ -1,7 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.chain.module.Names;
-import io.quorate.modules.approvals.VoterKey;
+import io.quorate.modules.statements.VoterKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.quorate.client;
 
-import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.RequestSubject;
+import io.quorate.modules.statements.Request;
+import io.quorate.modules.statements.RequestSubject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.quorate.api.text.Quoted;
 import io.quorate.client.Approval.Demand;
 import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.BuiltInQueries.SignedView;
-import io.quorate.modules.approvals.RequestSubject;
+import io.quorate.modules.statements.RequestSubject;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;

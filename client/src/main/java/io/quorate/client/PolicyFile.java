@@ -3,7 +3,7 @@ package io.quorate.client;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.text.Quoted;
-import io.quorate.modules.approvals.VoterKey;
+import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.ChainId;
 import java.time.Instant;

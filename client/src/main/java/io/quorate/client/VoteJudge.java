@@ -2,8 +2,8 @@ package io.quorate.client;
 
 import io.quorate.client.JudgedVote.Verdict;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.modules.approvals.Request;
 import io.quorate.modules.decisions.SignedBallot;
+import io.quorate.modules.statements.Request;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import java.time.Instant;

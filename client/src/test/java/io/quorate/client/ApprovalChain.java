@@ -13,13 +13,13 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.crypto.ssh.SshSignature;
-import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.RequestSubject;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
-import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.statements.Request;
+import io.quorate.modules.statements.RequestSubject;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoteStatement;
+import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -171,7 +171,7 @@ final class ApprovalChain {
     /** Does what a security key does (encodings.md, SSH keys and signatures). */
     static VoteSignature signWithSecurityKey(String holder, VoteStatement statement) {
         byte[] magic = utf8("SSHSIG");
-        byte[] purpose = strings(utf8(VoteStatement.NAMESPACE), new byte[0], utf8("sha256"));
+        byte[] purpose = strings(utf8(VoteSignature.NAMESPACE), new byte[0], utf8("sha256"));
         byte[] data =
                 join(magic, purpose, strings(Sha256.hash(statement.toBytes()).toBytes()));
         byte[] flagsAndCounter = {1, 0, 0, 0, 7};

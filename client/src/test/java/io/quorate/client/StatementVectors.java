@@ -3,13 +3,13 @@ package io.quorate.client;
 import static io.quorate.client.ApprovalChain.ANN;
 import static io.quorate.client.ApprovalChain.APP;
 import static io.quorate.client.ApprovalChain.RELEASE;
-import static io.quorate.modules.approvals.Request.APPROVE;
-import static io.quorate.modules.approvals.Request.REJECT;
+import static io.quorate.modules.statements.Request.APPROVE;
+import static io.quorate.modules.statements.Request.REJECT;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
+import io.quorate.modules.statements.Request;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoteStatement;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import java.util.List;

@@ -3,7 +3,7 @@ package example.escrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.chain.module.Operation;
-import io.quorate.modules.approvals.Request;
+import io.quorate.modules.statements.Request;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;

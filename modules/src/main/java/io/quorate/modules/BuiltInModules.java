@@ -13,6 +13,8 @@ import io.quorate.chain.proto.ChainProto;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.modules.approvals.ApprovalsModule;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumCalls;
@@ -26,14 +28,18 @@ import java.util.List;
 /** The built-in modules together, for programs that link them. */
 public final class BuiltInModules {
     /** The modules, in their default order. */
-    public static final List<ChainModule<?, ?, ?, ?>> MODULES = List.of(new QuorumModule(), new KvModule());
+    public static final List<ChainModule<?, ?, ?, ?>> MODULES =
+            List.of(new QuorumModule(), new KvModule(), new ApprovalsModule());
 
     /** Their schemas, and the chain's own. */
-    public static final ModuleSchemas SCHEMAS = ModuleSchemas.of(List.of(QuorumModule.SCHEMA, KvModule.SCHEMA));
+    public static final ModuleSchemas SCHEMAS =
+            ModuleSchemas.of(List.of(QuorumModule.SCHEMA, KvModule.SCHEMA, ApprovalsModule.SCHEMA));
 
     /** Their entries in a genesis, with the default settings. */
     public static final List<ModuleSpec> SPECS = List.of(
-            QuorumModule.SCHEMA.spec(QuorumModule.SCHEMA.settings()), KvModule.SCHEMA.spec(KvModule.SCHEMA.settings()));
+            QuorumModule.SCHEMA.spec(QuorumModule.SCHEMA.settings()),
+            KvModule.SCHEMA.spec(KvModule.SCHEMA.settings()),
+            ApprovalsModule.SCHEMA.spec(ApprovalsModule.SCHEMA.settings()));
 
     private BuiltInModules() {}
 
@@ -60,6 +66,11 @@ public final class BuiltInModules {
                 KvProto.Call decoded = Encoding.decodeStrictly(KvModule.SCHEMA.call(), call);
                 KvCalls.check(decoded);
                 yield Operation.of(KvModule.NAME, decoded);
+            }
+            case ApprovalsModule.NAME -> {
+                ApprovalsProto.Call decoded = Encoding.decodeStrictly(ApprovalsModule.SCHEMA.call(), call);
+                new ApprovalsModule().check(decoded);
+                yield Operation.of(ApprovalsModule.NAME, decoded);
             }
             case StakingCalls.MODULE -> Operation.of(StakingCalls.MODULE, StakingCalls.decode(call));
             case SubmitEvidence.MODULE -> SubmitEvidence.decode(call);

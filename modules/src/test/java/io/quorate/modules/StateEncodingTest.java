@@ -3,11 +3,11 @@ package io.quorate.modules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.GoldenFiles;
-import io.quorate.modules.approvals.Request;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.statements.Request;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.Bytes;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Approver;
 import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
-import io.quorate.modules.approvals.VoterKey;
+import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;

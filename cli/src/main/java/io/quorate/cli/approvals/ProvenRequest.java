@@ -3,8 +3,8 @@ package io.quorate.cli.approvals;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.modules.BuiltInQueries.DecisionView;
 import io.quorate.modules.BuiltInQueries.SignedView;
-import io.quorate.modules.approvals.Request;
 import io.quorate.modules.decisions.SignedBallot;
+import io.quorate.modules.statements.Request;
 import io.quorate.protocol.types.BlockHeader;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.modules.approvals.VoterKey;
+import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.OperatorException;
 import java.util.ArrayList;
 import java.util.List;

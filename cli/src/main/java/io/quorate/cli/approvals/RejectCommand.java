@@ -1,7 +1,7 @@
 package io.quorate.cli.approvals;
 
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.modules.approvals.Request;
+import io.quorate.modules.statements.Request;
 import picocli.CommandLine.Command;
 
 /** {@code quorate reject}. */

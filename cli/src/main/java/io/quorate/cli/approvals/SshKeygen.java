@@ -2,9 +2,9 @@ package io.quorate.cli.approvals;
 
 import io.quorate.cli.options.SshKeyFiles;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
-import io.quorate.modules.approvals.VoterKey;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoteStatement;
+import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import java.io.File;
@@ -74,7 +74,7 @@ record SshKeygen(Path program, Path key, Terminal terminal) implements Statement
                         "-Y",
                         "sign",
                         "-n",
-                        VoteStatement.NAMESPACE,
+                        VoteSignature.NAMESPACE,
                         "-f",
                         key.toString(),
                         statement.toString())

@@ -1,9 +1,9 @@
 package io.quorate.cli.approvals;
 
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
-import io.quorate.modules.approvals.VoterKey;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoteStatement;
+import io.quorate.modules.statements.VoterKey;
 import java.util.Optional;
 
 /** An approver's key. */

@@ -4,10 +4,9 @@ import io.quorate.client.Approver;
 import io.quorate.client.JudgedVote;
 import io.quorate.client.Policy;
 import io.quorate.modules.BuiltInQueries.DecisionView;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
-import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.decisions.SignedBallot;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import java.nio.file.Files;
@@ -75,7 +74,7 @@ record SignatureExport(Path directory, Policy policy) {
         boolean hasPeriod = policy.approver(ballot.voter()).orElseThrow().keys().stream()
                 .anyMatch(key -> key.validFrom().isPresent() || key.validUntil().isPresent());
         String time = SSH_TIME.format(Instant.ofEpochMilli(ballot.time().millis()));
-        return "ssh-keygen -Y verify -f " + ALLOWED_SIGNERS + " -n " + VoteStatement.NAMESPACE + " -I " + ballot.voter()
+        return "ssh-keygen -Y verify -f " + ALLOWED_SIGNERS + " -n " + VoteSignature.NAMESPACE + " -I " + ballot.voter()
                 + (hasPeriod ? " -O verify-time=" + time : "") + " -s " + file + ".sig < " + file;
     }
 
@@ -91,7 +90,7 @@ record SignatureExport(Path directory, Policy policy) {
 
     /** For {@code ssh-keygen} the last second belongs to the period, and for a policy it does not. It reads no time up to 1970. */
     private static String options(Approver.Key key) {
-        return "namespaces=\"" + VoteStatement.NAMESPACE + "\""
+        return "namespaces=\"" + VoteSignature.NAMESPACE + "\""
                 + key.validFrom()
                         .filter(Instant.EPOCH::isBefore)
                         .map(from -> ",valid-after=\"" + SSH_TIME.format(from) + "\"")

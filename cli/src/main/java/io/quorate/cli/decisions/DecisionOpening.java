@@ -7,11 +7,11 @@ import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.RequestJson;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.transactions.SigningClient;
-import io.quorate.modules.approvals.Request;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.statements.Request;
 import java.util.Locale;
 import java.util.Optional;
 

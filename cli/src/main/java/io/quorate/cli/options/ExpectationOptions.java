@@ -2,8 +2,8 @@ package io.quorate.cli.options;
 
 import io.quorate.api.text.Durations;
 import io.quorate.client.Expectation;
-import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.RequestSubject;
+import io.quorate.modules.statements.Request;
+import io.quorate.modules.statements.RequestSubject;
 import io.quorate.node.config.OperatorException;
 import java.time.Duration;
 import java.time.Instant;

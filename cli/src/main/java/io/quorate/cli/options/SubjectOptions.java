@@ -3,7 +3,7 @@ package io.quorate.cli.options;
 import io.quorate.api.text.Quoted;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.modules.approvals.RequestSubject;
+import io.quorate.modules.statements.RequestSubject;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;

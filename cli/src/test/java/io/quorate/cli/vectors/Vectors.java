@@ -15,7 +15,7 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.client.Policy;
 import io.quorate.client.PolicyVerifier;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.approvals.RequestSubject;
+import io.quorate.modules.statements.RequestSubject;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;

@@ -13,12 +13,12 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.crypto.ssh.SshSignature;
-import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.RequestSubject;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
-import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.statements.Request;
+import io.quorate.modules.statements.RequestSubject;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoteStatement;
+import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ final class ApprovalsTarget implements FuzzTarget {
             seeds.add(signature.toBytes());
             seeds.add(signature.key().toBytes());
             seeds.add((signature.key() + " a comment\n").getBytes(UTF_8));
-            if (signature.hasNamespace(VoteStatement.NAMESPACE)) {
+            if (signature.hasNamespace(VoteSignature.NAMESPACE)) {
                 seeds.add(signature.toText().getBytes(UTF_8));
             }
         }
@@ -84,7 +84,7 @@ final class ApprovalsTarget implements FuzzTarget {
         signature.ifPresent(read -> {
             require(SshSignature.parse(read.toText()).equals(read), "both forms hold the same signature");
             require(
-                    !read.verifies(VoteStatement.NAMESPACE, MESSAGE) || genuine.contains(read),
+                    !read.verifies(VoteSignature.NAMESPACE, MESSAGE) || genuine.contains(read),
                     "an altered signature is invalid");
         });
         return signature.isPresent();

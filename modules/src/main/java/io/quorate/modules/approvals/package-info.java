@@ -1,10 +1,9 @@
 /**
- * What approvers read and sign: requests, statements, and their signatures and keys. See approvals.md.
+ * The module "approvals": policies that live on the chain, and the attempts that they judge. See policies.md.
  *
- * <p>Invariant: a statement has one form, and no part of it can pass for another line. Chain, clients and verifiers all
- * build it with this package, and never take its text from each other.
+ * <p>Invariant: no status is stored. {@code Verdicts} computes it, for the module's own rules and for every reader.
  *
- * <p>Depends on no other package of the modules.
+ * <p>Depends on {@code statements} for keys and signatures.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.modules.approvals;

@@ -1,8 +1,8 @@
 package io.quorate.modules.decisions;
 
-import io.quorate.modules.approvals.Request;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.statements.Request;
 import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Optional;

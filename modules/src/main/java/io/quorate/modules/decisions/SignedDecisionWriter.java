@@ -6,10 +6,10 @@ import static io.quorate.modules.decisions.QuorumTables.WAITING;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.CallContext;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.ballots.Origins;
 import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoteStatement;
 import java.util.Optional;
 
 /**

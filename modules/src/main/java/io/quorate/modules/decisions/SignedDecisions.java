@@ -6,7 +6,7 @@ import static io.quorate.modules.decisions.QuorumTables.WAITING;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Table;
-import io.quorate.modules.approvals.Request;
+import io.quorate.modules.statements.Request;
 import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Optional;

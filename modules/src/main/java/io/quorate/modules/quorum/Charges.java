@@ -3,6 +3,7 @@ package io.quorate.modules.quorum;
 import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.decisions.Elector;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.QuorumProto;
 import java.util.List;
 
@@ -55,7 +56,7 @@ final class Charges {
     }
 
     /** What a signed vote costs beyond an unsigned one. It includes the room for its withdrawal. */
-    static long ofSigned(QuorumProto.VoteSignature signature, String comment) {
+    static long ofSigned(ApprovalsProto.VoteSignature signature, String comment) {
         return SIGNED_BALLOT + signature.getSerializedSize() + Encoding.utf8(comment).length;
     }
 }

@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.proto.QuorumProto.Call;
+import io.quorate.modules.statements.Request;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoteStatement;
 import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
 

@@ -3,10 +3,6 @@ package io.quorate.modules.quorum;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.InstanceKey;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
-import io.quorate.modules.approvals.VoterKey;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.DecisionWriter;
 import io.quorate.modules.decisions.Decisions;
@@ -15,6 +11,10 @@ import io.quorate.modules.decisions.SignedBallot;
 import io.quorate.modules.decisions.SignedDecisionWriter;
 import io.quorate.modules.decisions.SignedDecisions;
 import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.statements.Request;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoteStatement;
+import io.quorate.modules.statements.VoterKey;
 import java.util.Optional;
 
 /**

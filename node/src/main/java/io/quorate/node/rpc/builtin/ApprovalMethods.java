@@ -10,12 +10,12 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.approvals.Request;
-import io.quorate.modules.approvals.VoteSignature;
-import io.quorate.modules.approvals.VoteStatement;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.decisions.SignedDecisions;
 import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.statements.Request;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoteStatement;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
@@ -74,7 +74,7 @@ record ApprovalMethods(
             }
             VoteStatement statement =
                     new VoteStatement(node.genesis().chain(), topic, request, instance, value, remark);
-            return new BuiltInAnswers.Statement(statement.text(), VoteStatement.NAMESPACE, asOf);
+            return new BuiltInAnswers.Statement(statement.text(), VoteSignature.NAMESPACE, asOf);
         });
     }
 

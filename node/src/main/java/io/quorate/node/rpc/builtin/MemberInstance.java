@@ -6,7 +6,7 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.approvals.VoterKey;
+import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.port.ReadableState;
 import java.util.List;
 import java.util.Optional;

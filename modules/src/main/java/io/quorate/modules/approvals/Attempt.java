@@ -1,0 +1,213 @@
+package io.quorate.modules.approvals;
+
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.StateReader;
+import io.quorate.modules.proto.ApprovalsProto.AttemptId;
+import io.quorate.modules.proto.ApprovalsProto.AttemptState;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.KeyState;
+import io.quorate.modules.proto.ApprovalsProto.Name;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.proto.ApprovalsProto.Signed;
+import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
+import io.quorate.modules.proto.ApprovalsProto.StoredVote;
+import io.quorate.modules.proto.ApprovalsProto.Vote;
+import io.quorate.modules.statements.VoterKey;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An attempt as one state has it: all that its verdict depends on, apart from the time. It reads the state of a key only
+ * when that matters, so the state must not change while it is used. It checks no signature. Not thread-safe.
+ */
+public final class Attempt {
+    /** The approvals that one key may give on one attempt. */
+    public static final int MAX_APPROVALS = 3;
+
+    /** The rejections and withdrawals that one key may give: one before its first approval, and one after each. */
+    public static final int MAX_OPPOSITIONS = MAX_APPROVALS + 1;
+
+    /** A rejection or withdrawal comes after the approval with its number. */
+    private static final Comparator<StoredVote> ORDER = Comparator.<StoredVote>comparingInt(
+                    stored -> stored.getVote().getNumber())
+            .thenComparing(stored -> stored.getVote().getChoice() != Choice.APPROVE);
+
+    private final StateReader tables;
+    private final StoredOpening stored;
+    private final AttemptState state;
+    private final boolean underCurrentVersion;
+    private final List<PolicyVersion> versions = new ArrayList<>();
+    private final Map<VoterKey, List<KeyHolder>> holders = new LinkedHashMap<>();
+    private final Map<VoterKey, StoredVote> votes = new LinkedHashMap<>();
+    private final Map<String, KeyState> keyStates = new LinkedHashMap<>();
+
+    Attempt(StateReader tables, StoredOpening stored) {
+        this.tables = tables;
+        this.stored = stored;
+        Opening opening = stored.getOpening();
+        AttemptId id = opening.getId();
+        this.state = tables.getOrDefault(ApprovalTables.ATTEMPTS, ApprovalTables.keyOf(id));
+        this.underCurrentVersion = tables.getOrDefault(
+                        ApprovalTables.POLICIES, id.getName().getPolicy())
+                .getCurrent()
+                .equals(opening.getVersion());
+        versions.add(readVersion(tables, opening.getVersion()));
+        if (opening.hasNextVersion()) {
+            versions.add(PolicyVersion.charged(tables, opening.getNextVersion()));
+        }
+        for (KeyHolder person : versions.stream().flatMap(PolicyVersion::people).toList()) {
+            person.keys()
+                    .forEach(key -> holders.computeIfAbsent(key, first -> new ArrayList<>())
+                            .add(person));
+        }
+        for (int index = 0; index < state.getVotes(); index++) {
+            StoredVote vote = tables.getOrDefault(ApprovalTables.VOTES, ApprovalTables.keyOf(id, index));
+            votes.put(PolicyKeys.signerOf(vote.getSigned()), vote);
+        }
+    }
+
+    /** Reads an attempt; empty if it was never opened, or was pruned. */
+    public static Optional<Attempt> find(StateReader tables, AttemptId id) {
+        return tables.get(ApprovalTables.OPENINGS, ApprovalTables.keyOf(id)).map(stored -> new Attempt(tables, stored));
+    }
+
+    static Optional<Attempt> find(StateReader tables, Name name, int number) {
+        return find(
+                tables, AttemptId.newBuilder().setName(name).setNumber(number).build());
+    }
+
+    static Attempt require(StateReader tables, AttemptId id) {
+        return find(tables, id)
+                .orElseThrow(() ->
+                        ApprovalFailures.NO_SUCH_ATTEMPT.reject(id.getName().getName(), id.getNumber()));
+    }
+
+    static PolicyVersion readVersion(StateReader tables, ByteString hash) {
+        return PolicyVersion.charged(
+                tables,
+                tables.getOrDefault(ApprovalTables.VERSIONS, Formats.hex(hash)).getVersion());
+    }
+
+    public AttemptId id() {
+        return opening().getId();
+    }
+
+    public Opening opening() {
+        return stored.getOpening();
+    }
+
+    /** The number that the next statement of a key must have. The keys of one person share their numbers. */
+    public int nextNumber(VoterKey key) {
+        return lastStatementOfHolders(key).getNumber() + 1;
+    }
+
+    StoredOpening stored() {
+        return stored;
+    }
+
+    AttemptState state() {
+        return state;
+    }
+
+    boolean isAmendment() {
+        return opening().hasNextVersion();
+    }
+
+    boolean isUnderCurrentVersion() {
+        return underCurrentVersion;
+    }
+
+    /** The attempt's own version. */
+    PolicyVersion version() {
+        return versions.get(0);
+    }
+
+    /** The versions whose thresholds must be met: its own and, for an amendment, the next. */
+    List<PolicyVersion> versions() {
+        return versions;
+    }
+
+    KeyHolder opener() {
+        return version()
+                .opener(opening(), PolicyKeys.signerOf(stored.getSigned()))
+                .orElseThrow(() ->
+                        new IllegalArgumentException("the version does not list the key that opened the attempt"));
+    }
+
+    boolean hasVote(KeyHolder person) {
+        return isAmendment()
+                || version().message().getRequesterVotes()
+                || !person.name().equals(opening().getSigner());
+    }
+
+    /** The people who hold a key: at most one in each version. */
+    List<KeyHolder> holdersOf(VoterKey key) {
+        return holders.getOrDefault(key, List.of());
+    }
+
+    Collection<StoredVote> votes() {
+        return votes.values();
+    }
+
+    Set<VoterKey> votingKeys() {
+        return holders.keySet();
+    }
+
+    /** The last statement of a key; one without fields if it has made none. */
+    StoredVote voteOf(VoterKey key) {
+        return votes.getOrDefault(key, StoredVote.getDefaultInstance());
+    }
+
+    /** The place of a key's entry in the table of votes, which is the next free one if it has none. */
+    int indexOf(VoterKey key) {
+        return votes.containsKey(key) ? List.copyOf(votes.keySet()).indexOf(key) : votes.size();
+    }
+
+    /** The last statement by any key of the people who hold this one; one without fields if they have made none. */
+    Vote lastStatementOfHolders(VoterKey key) {
+        return holdersOf(key).stream()
+                .flatMap(person -> person.keys().stream())
+                .map(this::voteOf)
+                .max(ORDER)
+                .orElse(StoredVote.getDefaultInstance())
+                .getVote();
+    }
+
+    /** The key of a person's last statement; empty if there is none, or if that key was reported as stolen since. */
+    Optional<VoterKey> keyOfStandingVote(KeyHolder person) {
+        return person.keys().stream()
+                .filter(votes::containsKey)
+                .max(Comparator.comparing(this::voteOf, ORDER))
+                .filter(key -> !isStolenSince(voteOf(key).getSigned(), person, key));
+    }
+
+    boolean wasOpenedByStolenKey() {
+        return isStolenSince(stored.getSigned(), opener(), PolicyKeys.signerOf(stored.getSigned()));
+    }
+
+    private boolean isStolenSince(Signed statement, KeyHolder holder, VoterKey key) {
+        return stateOf(holder, key).getTheft() > statement.getRevocations();
+    }
+
+    /** Whether a person's key is revoked under any of the versions, so that moving it to another member does not free it. */
+    boolean isRevoked(VoterKey key) {
+        return holdersOf(key).stream().anyMatch(holder -> stateOf(holder, key).getRevocation() != 0);
+    }
+
+    /** A key approves only while it has an opposition left, so that it can always take the approval back. */
+    boolean hasApprovalLeft(VoterKey key) {
+        return voteOf(key).getApprovals() < MAX_APPROVALS && voteOf(key).getOppositions() < MAX_OPPOSITIONS;
+    }
+
+    private KeyState stateOf(KeyHolder holder, VoterKey key) {
+        return keyStates.computeIfAbsent(
+                ApprovalTables.keyOf(id().getName().getPolicy(), holder.member(), key),
+                entry -> tables.getOrDefault(ApprovalTables.KEYS, entry));
+    }
+}

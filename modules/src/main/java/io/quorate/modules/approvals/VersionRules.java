@@ -1,0 +1,71 @@
+package io.quorate.modules.approvals;
+
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.CallContext;
+import io.quorate.modules.proto.ApprovalsProto.AttemptId;
+import io.quorate.modules.proto.ApprovalsProto.KeyState;
+import io.quorate.modules.proto.ApprovalsProto.StoredVersion;
+import io.quorate.modules.proto.ApprovalsProto.Version;
+import io.quorate.modules.statements.VoterKey;
+import java.util.Optional;
+
+/** Publishes and installs versions. See policies.md, Versions and Amendments. */
+final class VersionRules {
+    private VersionRules() {}
+
+    /** Returns the pin. */
+    static ByteString publish(CallContext context, Version first) {
+        String policy = first.getPolicy();
+        if (!context.isOperator() || !context.mayWrite(policy)) {
+            throw ApprovalFailures.FOREIGN_POLICY.reject(policy);
+        }
+        if (context.get(ApprovalTables.POLICIES, policy).isPresent()) {
+            throw ApprovalFailures.POLICY_EXISTS.reject(policy);
+        }
+        PolicyVersion version = PolicyVersion.charged(context, first);
+        requireInstallable(context, version, 1);
+        Prepayments.takeQuota(context, Prepayments.bytesOf(version));
+        return install(context, version, Optional.empty());
+    }
+
+    static void requireInstallable(CallContext context, PolicyVersion version, int number) {
+        if (!version.message().getChain().equals(Formats.bytes(context.chain().hash()))) {
+            throw ApprovalFailures.WRONG_CHAIN.reject();
+        }
+        if (version.message().getNumber() != number) {
+            throw ApprovalFailures.WRONG_VERSION_NUMBER.reject(number);
+        }
+        // Nobody could revoke the keys of a member whose name is misspelled.
+        for (String member : version.holders().map(KeyHolder::member).distinct().toList()) {
+            if (context.memberAccount(member).isEmpty()) {
+                throw ApprovalFailures.NO_SUCH_MEMBER.reject(member);
+            }
+        }
+    }
+
+    /** Makes a version the current one, and returns its hash. A key that was revoked stays revoked. */
+    static ByteString install(CallContext context, PolicyVersion version, Optional<AttemptId> amendment) {
+        String policy = version.message().getPolicy();
+        ByteString hash = PolicyVersion.hash(version.message());
+        StoredVersion.Builder stored = StoredVersion.newBuilder().setVersion(version.message());
+        amendment.ifPresent(stored::setAmendment);
+        context.put(ApprovalTables.VERSIONS, Formats.hex(hash), stored.build());
+        context.put(
+                ApprovalTables.POLICIES,
+                policy,
+                context.getOrDefault(ApprovalTables.POLICIES, policy).toBuilder()
+                        .setCurrent(hash)
+                        .build());
+        for (KeyHolder holder : version.holders().toList()) {
+            for (VoterKey key : holder.keys()) {
+                String entry = ApprovalTables.keyOf(policy, holder.member(), key);
+                if (context.get(ApprovalTables.KEYS, entry).isEmpty()) {
+                    context.put(ApprovalTables.KEYS, entry, KeyState.getDefaultInstance());
+                    Prepayments.payForRevocation(context);
+                }
+            }
+        }
+        Calls.emit(context, "installed", "policy", policy, "version", Formats.hex(hash));
+        return hash;
+    }
+}

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.module.Table;
 import io.quorate.protocol.types.BlockTime;
@@ -27,6 +28,20 @@ public sealed interface About {
     }
 
     /**
+     * A request or amendment of a policy, with the versions from a pin to the current one. The receipt may prove that there
+     * is no such request, or no such pin.
+     */
+    record Attempts(Hash pin, String name, boolean amendment) implements About {
+        /** A request. */
+        public Attempts(Hash pin, String name) {
+            this(pin, name, false);
+        }
+    }
+
+    /** The history of a policy, and the state of its keys. */
+    record PolicyHistory(Hash pin) implements About {}
+
+    /**
      * A transaction: the receipt proves its outcome, or that it was never executed.
      *
      * @param expiry the transaction's expiry; needed for a proof that it was never executed
@@ -39,6 +54,10 @@ public sealed interface About {
 
     /** Whether a receipt's claim is about this subject. */
     default boolean fits(Receipt.Claim claim) {
+        if (claim instanceof Receipt.Entries) {
+            // Whoever reads the entries refuses the receipt if one is missing.
+            return this instanceof Attempts || this instanceof PolicyHistory;
+        }
         if (claim instanceof Receipt.Entry entry) {
             if (this instanceof TableEntry wanted) {
                 return entry.kind().equals(wanted.table()) && entry.name().equals(wanted.key());

@@ -6,7 +6,7 @@ enum MethodKind {
     READ,
     /** Changes nothing, and is answered however stale the node is. */
     QUERY,
-    /** Submits a transaction that the client signed, which executes at most once. */
+    /** Submits a transaction or statement that the client signed, which executes at most once. */
     SUBMIT,
     /** Makes the node sign a transaction: a second call would sign a second one. */
     SIGNED_WRITE,
@@ -19,7 +19,7 @@ enum MethodKind {
                     "system.instances",
                     "system.quorum.list",
                     "system.quorum.statement",
-                    "kv.get",
+                    "approvals.policy", "approvals.waiting", "approvals.list", "approvals.get", "approvals.statement", "kv.get",
                     "module.query",
                     "kv.prove",
                     "chain.receipt",
@@ -31,8 +31,8 @@ enum MethodKind {
                     "chain.upgrade",
                     "tx.get",
                     "tx.wait" -> READ;
-            case "tx.submit" -> SUBMIT;
-            case "kv.put", "module.call", "member.submit" -> SIGNED_WRITE;
+            case "tx.submit", "approvals.relay" -> SUBMIT;
+            case "kv.put", "module.call", "approvals.send", "member.submit" -> SIGNED_WRITE;
             case "net.peers", "net.bans", "module.list", "system.identity", "rpc.discover" -> QUERY;
             default -> {
                 if (method.startsWith("system.")) {

@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.api.approvals.ApprovalAnswers;
+import io.quorate.modules.proto.ApprovalsProto;
+import io.quorate.modules.statements.VoteSignature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
@@ -204,6 +207,10 @@ public record QuorateClient(RpcConnection connection) {
             parameters.put("key", key.key());
         } else if (about instanceof About.TableEntry entry) {
             parameters.put("table", entry.table()).put("key", entry.key());
+        } else if (about instanceof About.Attempts attempts) {
+            parameters.put("policy", attempts.pin().toHex()).put(attempts.amendment() ? "amendment" : "request", attempts.name());
+        } else if (about instanceof About.PolicyHistory history) {
+            parameters.put("policy", history.pin().toHex());
         } else if (about instanceof About.OfTransaction transaction) {
             parameters.put("tx", transaction.id().toString());
             transaction.expiry().ifPresent(expiry -> parameters.put("expiryMillis", expiry.millis()));
@@ -239,6 +246,16 @@ public record QuorateClient(RpcConnection connection) {
                     "unexpected response type " + QuotedName.shown(answer.type()) + ", expected " + expected);
         }
         return bind(() -> Encoding.decode(prototype, answer.encoded().toBytes()));
+    }
+
+    /**
+     * Has the node relay a signed statement, and waits until it is final. May be called again at any node, because a
+     * statement counts at most once.
+     *
+     * @param call the statement's call without its signature: see {@link StatementCalls}
+     */
+    public ApprovalAnswers.Sent relay(ApprovalsProto.Call call, VoteSignature signature) throws RpcErrorException, IOException, InterruptedException {
+        return call("approvals.relay", Json.object().put("signature", signature.toText()).set("call", ProtoJson.of(call)), ApprovalAnswers.Sent.class);
     }
 
     /** The schemas of the modules, as the node reports them. Take them from the genesis file if you have that. */

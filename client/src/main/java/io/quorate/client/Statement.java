@@ -54,6 +54,9 @@ public final class Statement {
                                             out.put("entry", HexFormat.of().formatHex(value))));
             return out;
         }
+        if (proven.claim() instanceof Receipt.Entries several) {
+            return out.put("kind", "entries").put("count", several.entries().size());
+        }
         if (proven.claim() instanceof Receipt.Unexecuted unexecuted) {
             return out.put("kind", "transaction")
                     .put("name", unexecuted.id().toString())
@@ -106,6 +109,9 @@ public final class Statement {
                             .map(json -> entry.kind() + " " + Quoted.of(entry.name()) + " is " + Json.printable(json))
                             .orElseGet(() -> present(entry, value, proven)))
                     .orElseGet(() -> "there is no " + entry.kind() + " " + Quoted.of(entry.name()));
+        }
+        if (claim instanceof Receipt.Entries several) {
+            return several.entries().size() + (several.entries().size() == 1 ? " entry" : " entries") + " of the state";
         }
         if (claim instanceof Receipt.Unexecuted unexecuted) {
             // The receipt does not prove the expiry, so the statement depends on it.

@@ -67,11 +67,7 @@ public final class BuiltInModules {
                 KvCalls.check(decoded);
                 yield Operation.of(KvModule.NAME, decoded);
             }
-            case ApprovalsModule.NAME -> {
-                ApprovalsProto.Call decoded = Encoding.decodeStrictly(ApprovalsModule.SCHEMA.call(), call);
-                new ApprovalsModule().check(decoded);
-                yield Operation.of(ApprovalsModule.NAME, decoded);
-            }
+            case ApprovalsModule.NAME -> ApprovalsModule.operation(Encoding.decodeStrictly(ApprovalsModule.SCHEMA.call(), call));
             case StakingCalls.MODULE -> Operation.of(StakingCalls.MODULE, StakingCalls.decode(call));
             case SubmitEvidence.MODULE -> SubmitEvidence.decode(call);
             case Members.MODULE -> Operation.of(Members.MODULE, Encoding.decodeStrictly(Members.SCHEMA.call(), call));

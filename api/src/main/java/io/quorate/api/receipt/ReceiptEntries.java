@@ -1,5 +1,7 @@
 package io.quorate.api.receipt;
 
+import io.quorate.modules.approvals.ApprovalEntries;
+import io.quorate.protocol.receipt.EntryNames.Reference;
 import com.google.protobuf.Empty;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.InstanceKey;
@@ -143,5 +145,15 @@ public final class ReceiptEntries implements EntryNames {
         return kind.length == 2
                 ? TableKeys.find(Table.of(kind[0], kind[1], Empty.getDefaultInstance()), name)
                 : Optional.empty();
+    }
+
+    /**
+     * The claim of a policy's request or amendment, or without a name of its history.
+     *
+     * @throws IllegalArgumentException if the entries do not fit into a receipt
+     */
+    public static Receipt.Entries ofPolicy(StateSnapshot state, Hash pin, Optional<String> name, boolean amendment) {
+        return ProvingReader.claim(state, tables -> name.ifPresentOrElse(
+                given -> ApprovalEntries.readAttempts(tables, pin, given, amendment), () -> ApprovalEntries.readHistory(tables, pin)));
     }
 }

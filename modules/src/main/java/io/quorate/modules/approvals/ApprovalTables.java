@@ -1,5 +1,7 @@
 package io.quorate.modules.approvals;
 
+import com.google.protobuf.ByteString;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.Table;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
@@ -20,10 +22,11 @@ public final class ApprovalTables {
     public static final Table<Policy> POLICIES = table("policies", Policy.getDefaultInstance());
     public static final Table<StoredVersion> VERSIONS = table("versions", StoredVersion.getDefaultInstance());
     public static final Table<KeyState> KEYS = table("keys", KeyState.getDefaultInstance());
-    public static final Table<NameState> NAMES = table("names", NameState.getDefaultInstance());
+    public static final Table<NameState> NAMES = Table.sorted(ApprovalsModule.NAME, "names", NameState.getDefaultInstance());
     public static final Table<StoredOpening> OPENINGS = table("openings", StoredOpening.getDefaultInstance());
     public static final Table<AttemptState> ATTEMPTS = table("attempts", AttemptState.getDefaultInstance());
     public static final Table<StoredVote> VOTES = table("votes", StoredVote.getDefaultInstance());
+    static final Table<AttemptId> DEADLINES = Table.sorted(ApprovalsModule.NAME, "deadlines", AttemptId.getDefaultInstance());
     static final Table<RecentAttempts> RECENT = table("recent", RecentAttempts.getDefaultInstance());
     static final Table<Usage> USAGE = table("usage", Usage.getDefaultInstance());
 
@@ -48,5 +51,16 @@ public final class ApprovalTables {
     /** Depends only on the key's curve point, so that a revoked key cannot return as a key of another type. */
     static String keyOf(String policy, String member, VoterKey key) {
         return policy + "/" + member + "/" + key.material().toHex();
+    }
+
+    /** The attempts of one signer under one version are in the order of their deadlines. */
+    static String deadlineKeyOf(Opening opening) {
+        return deadlinePrefix(opening.getVersion(), opening.getSigner()) + Table.sortable(opening.getDeadline()) + "/"
+                + Formats.hex(Openings.hash(opening));
+    }
+
+    /** A name may contain a slash, so the signer is in hex. */
+    static String deadlinePrefix(ByteString version, String signer) {
+        return Formats.hex(version) + "/" + Formats.hex(ByteString.copyFromUtf8(signer)) + "/";
     }
 }

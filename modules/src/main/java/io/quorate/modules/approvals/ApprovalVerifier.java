@@ -59,8 +59,17 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
         /** The attempt is authentic and has the caller's subjects. Only its verdict says whether it is approved. */
         record Judged(Attempt attempt, Verdict verdict) implements Finding {}
 
-        /** The entries give no verdict. The message is a sentence for the user. */
-        record Refused(Cause cause, String message) implements Finding {}
+        /**
+         * The entries give no verdict on what the caller asked.
+         *
+         * @param message a sentence for the user
+         * @param found the attempt, if it is authentic but is not the one that the caller needs
+         */
+        record Refused(Cause cause, String message, Optional<Judged> found) implements Finding {
+            public Refused(Cause cause, String message) {
+                this(cause, message, Optional.empty());
+            }
+        }
     }
 
     /** Why there is no verdict. */
@@ -82,67 +91,80 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
     }
 
     private Finding judge(Question question) {
-        ByteString pin = Formats.bytes(question.pin());
-        if (tables.get(ApprovalTables.VERSIONS, Formats.hex(pin)).isEmpty()) {
-            return new Finding.Refused(
-                    Cause.UNKNOWN_PIN, "no version of a policy has this hash: check the pin and the chain");
+        Optional<PolicyState> policy = PolicyState.byPin(tables, question.pin());
+        if (policy.isEmpty()) {
+            return new Finding.Refused(Cause.UNKNOWN_PIN, "no version of a policy has this hash: check the pin and the chain");
         }
-        Version pinned = version(pin).getVersion();
-        Name name = Name.newBuilder()
-                .setPolicy(pinned.getPolicy())
-                .setName(question.name())
-                .build();
+        Name name = policy.get().nameOf(question.name(), false);
         Optional<Attempt> standing = Verdicts.standing(tables, name, question.validAt());
         if (standing.isEmpty()) {
             return new Finding.Refused(Cause.NOT_REQUESTED, "the policy has no request of this name");
         }
         Attempt attempt = standing.get();
+        if (isRefusedAsOlder(attempt, question)) {
+            // The approval does not stand for this caller, so its renewal answers, if there is one.
+            attempt = policy.get().last(name).orElse(attempt);
+        }
+        requireAuthentic(question.pin(), name, attempt);
+        Finding.Judged judged = new Finding.Judged(attempt, Verdicts.of(attempt, question.time(), question.validAt()));
+        if (isRefusedAsOlder(attempt, question)) {
+            return new Finding.Refused(Cause.OLDER_VERSION,
+                    "the request was made under version " + attempt.version().message().getNumber() + " of the policy, which is older than the pin", Optional.of(judged));
+        }
+        List<Subject> requested = attempt.opening().getRequest().getSubjectsList();
+        Optional<String> difference = Subjects.difference(question.subjects(), requested);
+        if (difference.isPresent()) {
+            return new Finding.Refused(Cause.OTHER_SUBJECTS, difference.get(), Optional.of(judged));
+        }
+        return judged;
+    }
+
+    private boolean isRefusedAsOlder(Attempt attempt, Question question) {
+        return !question.acceptsOlderVersions() && isOlder(attempt, Formats.bytes(question.pin()));
+    }
+
+    private boolean isOlder(Attempt attempt, ByteString pin) {
+        return attempt.version().message().getNumber() < PolicyState.stored(tables, pin).getVersion().getNumber();
+    }
+
+    /**
+     * Checks that an attempt is one of this name, that its statements are signed, and that its version descends from the pin
+     * by signed amendments or is an ancestor of the pin.
+     *
+     * @throws IllegalArgumentException if the entries are forged or incomplete
+     */
+    public void requireAuthentic(Hash pin, Name name, Attempt attempt) {
         Formats.require(attempt.id().getName().equals(name), "the attempt is one of another request");
         requireSigned(attempt);
-
+        PolicyState policy = new PolicyState(tables, name.getPolicy());
         ByteString own = attempt.opening().getVersion();
-        if (version(own).getVersion().getNumber() >= pinned.getNumber()) {
-            versionsAfter(pin, own).forEach(this::requireInstalled);
-        } else {
+        Formats.require(PolicyVersion.hash(attempt.version().message()).equals(own), "a version has another hash");
+        if (isOlder(attempt, Formats.bytes(pin))) {
             // The pin vouches for all versions before it by their hashes.
-            versionsAfter(own, pin);
-            if (!question.acceptsOlderVersions()) {
-                return new Finding.Refused(
-                        Cause.OLDER_VERSION,
-                        "the request was made under a version before the pin: have it renewed, or accept older versions");
-            }
+            policy.versionsAfter(own, Formats.bytes(pin));
+        } else {
+            policy.versionsAfter(Formats.bytes(pin), own).forEach(this::requireInstalled);
         }
-
-        List<Subject> requested = attempt.opening().getRequest().getSubjectsList();
-        if (!requested.containsAll(question.subjects()) || (question.subjects().isEmpty() && !requested.isEmpty())) {
-            return new Finding.Refused(
-                    Cause.OTHER_SUBJECTS,
-                    "give at least one of the request's subjects and no other, each with its name and digest");
-        }
-        return new Finding.Judged(attempt, Verdicts.of(attempt, question.time(), question.validAt()));
     }
 
-    private StoredVersion version(ByteString hash) {
-        StoredVersion stored = tables.getOrDefault(ApprovalTables.VERSIONS, Formats.hex(hash));
-        Formats.require(
-                PolicyVersion.hash(stored.getVersion()).equals(hash), "a version is missing, or has another hash");
-        return stored;
+    /**
+     * The policy of a pin, after checking that its current version descends from the pin by signed amendments. Empty if no
+     * version has this hash.
+     *
+     * @throws IllegalArgumentException if the entries are forged or incomplete
+     */
+    public Optional<PolicyState> authenticPolicy(Hash pin) {
+        Optional<PolicyState> policy = PolicyState.byPin(tables, pin);
+        policy.ifPresent(found -> found.versionsAfter(Formats.bytes(pin), found.currentHash()).forEach(this::requireInstalled));
+        return policy;
     }
 
-    /** The versions that lead from an ancestor to its descendant, newest first. Hashes cannot form a cycle. */
-    private List<StoredVersion> versionsAfter(ByteString ancestor, ByteString descendant) {
-        List<StoredVersion> versions = new ArrayList<>();
-        for (ByteString hash = descendant; !hash.equals(ancestor); ) {
-            Formats.require(!hash.isEmpty(), "the request's version is not related to the pin");
-            StoredVersion stored = version(hash);
-            versions.add(stored);
-            hash = stored.getVersion().getPrevious();
-        }
-        return versions;
-    }
-
-    /** Thefts are ignored, because a version takes effect for good. */
-    private void requireInstalled(StoredVersion stored) {
+    /**
+     * Checks the signatures that installed a version. Thefts are ignored, because a version takes effect for good.
+     *
+     * @throws IllegalArgumentException if the entries are forged or incomplete
+     */
+    public void requireInstalled(StoredVersion stored) {
         Attempt amendment = Attempt.find(tables, stored.getAmendment())
                 .filter(found ->
                         found.isAmendment() && found.opening().getNextVersion().equals(stored.getVersion()))
@@ -163,6 +185,8 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
         requireSigned(attempt.stored().getSigned(), chain -> PolicyStatements.opening(chain, opening));
         for (StoredVote stored : attempt.votes()) {
             Formats.checkVote(stored.getVote());
+            Formats.require(attempt.voter(PolicyKeys.signerOf(stored.getSigned())).map(KeyHolder::name).equals(Optional.of(stored.getVote().getSigner())),
+                    "a vote is signed by a key that the policy does not list for its signer");
             requireSigned(stored.getSigned(), chain -> PolicyStatements.vote(chain, opening, stored.getVote()));
         }
         if (attempt.state().getCancellation().hasSignature()) {
@@ -172,6 +196,7 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
 
     /** A statement may name a chain from before a restart. The hash of its version binds it to the policy. */
     private void requireSigned(Signed signed, Function<ChainId, StatementText> statement) {
+        Formats.require(signed.getTime() >= 0 && signed.getTime() <= Openings.MAX_TIME, "a statement has an impossible time");
         ChainId chain = new ChainId(Hash.of(signed.getChain().toByteArray()));
         Formats.require(
                 VoteSignature.of(signed.getSignature()).verifies(statement.apply(chain), scheme),

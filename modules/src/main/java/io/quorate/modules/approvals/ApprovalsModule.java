@@ -1,5 +1,6 @@
 package io.quorate.modules.approvals;
 
+import io.quorate.chain.module.Operation;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
@@ -43,7 +44,7 @@ public final class ApprovalsModule implements ChainModule<Settings, Call, Result
                     ApprovalTables.OPENINGS,
                     ApprovalTables.ATTEMPTS,
                     ApprovalTables.VOTES,
-                    ApprovalTables.RECENT,
+                    ApprovalTables.DEADLINES, ApprovalTables.RECENT,
                     ApprovalTables.USAGE)
             .withFailures(ApprovalFailures.all());
 
@@ -139,5 +140,15 @@ public final class ApprovalsModule implements ChainModule<Settings, Call, Result
         Attempt standing = Verdicts.standing(context, name, context.time())
                 .orElseThrow(() -> ApprovalFailures.NO_SUCH_NAME.reject(name.getName()));
         return Verdicts.of(standing, context.time());
+    }
+
+    /**
+     * The operation of a call.
+     *
+     * @throws IllegalArgumentException with a sentence for its author, if the call is malformed
+     */
+    public static Operation operation(Call call) {
+        new ApprovalsModule().check(call);
+        return Operation.of(NAME, call);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.modules.approvals;
 
+import java.util.Collections;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.StateReader;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
@@ -107,60 +108,68 @@ public final class Attempt {
         return lastStatementOfHolders(key).getNumber() + 1;
     }
 
-    StoredOpening stored() {
+    public StoredOpening stored() {
         return stored;
     }
 
-    AttemptState state() {
+    public AttemptState state() {
         return state;
     }
 
-    boolean isAmendment() {
+    public boolean isAmendment() {
         return opening().hasNextVersion();
     }
 
-    boolean isUnderCurrentVersion() {
+    public boolean isUnderCurrentVersion() {
         return underCurrentVersion;
     }
 
     /** The attempt's own version. */
-    PolicyVersion version() {
+    public PolicyVersion version() {
         return versions.get(0);
     }
 
     /** The versions whose thresholds must be met: its own and, for an amendment, the next. */
-    List<PolicyVersion> versions() {
-        return versions;
+    public List<PolicyVersion> versions() {
+        return List.copyOf(versions);
     }
 
-    KeyHolder opener() {
+    /**
+     * Who opened the attempt.
+     *
+     * @throws IllegalArgumentException in a forged state, if the version does not let that key open it
+     */
+    public KeyHolder opener() {
         return version()
                 .opener(opening(), PolicyKeys.signerOf(stored.getSigned()))
                 .orElseThrow(() ->
                         new IllegalArgumentException("the version does not list the key that opened the attempt"));
     }
 
-    boolean hasVote(KeyHolder person) {
+    /** False for the requester, unless the version lets people vote on their own requests. */
+    public boolean hasVote(KeyHolder person) {
         return isAmendment()
                 || version().message().getRequesterVotes()
                 || !person.name().equals(opening().getSigner());
     }
 
     /** The people who hold a key: at most one in each version. */
-    List<KeyHolder> holdersOf(VoterKey key) {
-        return holders.getOrDefault(key, List.of());
+    public List<KeyHolder> holdersOf(VoterKey key) {
+        return Collections.unmodifiableList(holders.getOrDefault(key, List.of()));
     }
 
-    Collection<StoredVote> votes() {
-        return votes.values();
+    /** The last statement of each key that has voted, in the order in which they first did. */
+    public List<StoredVote> votes() {
+        return List.copyOf(votes.values());
     }
 
-    Set<VoterKey> votingKeys() {
-        return holders.keySet();
+    /** The keys of the people in the versions. */
+    public Set<VoterKey> votingKeys() {
+        return Collections.unmodifiableSet(holders.keySet());
     }
 
     /** The last statement of a key; one without fields if it has made none. */
-    StoredVote voteOf(VoterKey key) {
+    public StoredVote voteOf(VoterKey key) {
         return votes.getOrDefault(key, StoredVote.getDefaultInstance());
     }
 
@@ -187,6 +196,29 @@ public final class Attempt {
                 .filter(key -> !isStolenSince(voteOf(key).getSigned(), person, key));
     }
 
+    /** Whether a person's last statement has this choice, and its key was not reported as stolen since. */
+    public boolean hasChosen(KeyHolder person, Choice choice) {
+        return keyOfStandingVote(person).filter(key -> voteOf(key).getVote().getChoice() == choice).isPresent();
+    }
+
+    /** Whether the last statement of a key is the standing vote of a person who holds it. */
+    public boolean stands(VoterKey key) {
+        return holdersOf(key).stream().anyMatch(person -> keyOfStandingVote(person).equals(Optional.of(key)));
+    }
+
+    /** Whether a key was reported as stolen after its last statement. */
+    public boolean isStolenSinceVote(VoterKey key) {
+        return holdersOf(key).stream().anyMatch(person -> isStolenSince(voteOf(key).getSigned(), person, key));
+    }
+
+    /**
+     * The name under which a key signs; empty if no version lists it for a person. An amendment may rename the holder of a
+     * key. The old name applies, so that nobody signs under a name of their choice.
+     */
+    public Optional<KeyHolder> voter(VoterKey key) {
+        return holdersOf(key).stream().findFirst();
+    }
+
     boolean wasOpenedByStolenKey() {
         return isStolenSince(stored.getSigned(), opener(), PolicyKeys.signerOf(stored.getSigned()));
     }
@@ -196,7 +228,7 @@ public final class Attempt {
     }
 
     /** Whether a person's key is revoked under any of the versions, so that moving it to another member does not free it. */
-    boolean isRevoked(VoterKey key) {
+    public boolean isRevoked(VoterKey key) {
         return holdersOf(key).stream().anyMatch(holder -> stateOf(holder, key).getRevocation() != 0);
     }
 

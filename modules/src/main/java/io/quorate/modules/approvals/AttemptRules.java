@@ -49,12 +49,14 @@ final class AttemptRules {
         if (!state.getArtifact().isEmpty() && !state.getArtifact().equals(Openings.artifact(opening))) {
             throw ApprovalFailures.OTHER_ARTIFACT.reject(name.getName());
         }
-        Optional<Attempt> last = Attempt.find(context, name, state.getLastAttempt());
-        Optional<Attempt> existing = alreadyAskedFor(context, opening, state, last);
+        Optional<Attempt> existing = new PolicyState(context, name.getPolicy()).alreadyAskedFor(opening, context.time());
         if (existing.isPresent()) {
             return Calls.result(context, existing.get());
         }
-
+        Optional<Attempt> last = Attempt.find(context, name, state.getLastAttempt());
+        if (has(context, last, Status.WAITING)) {
+            throw ApprovalFailures.OTHER_WAITING.reject(name.getName());
+        }
         int number = state.getLastAttempt() + 1;
         if (opening.getId().getNumber() != number) {
             throw ApprovalFailures.WRONG_ATTEMPT.reject(number);
@@ -77,24 +79,6 @@ final class AttemptRules {
                 ApprovalTables.keyOf(name),
                 state.toBuilder().setLastAttempt(number).build());
         return Calls.report(context, "opened", store(context, opening, signed));
-    }
-
-    /** The approved or waiting attempt that makes a new one needless, if there is one. */
-    private static Optional<Attempt> alreadyAskedFor(
-            CallContext context, Opening opening, NameState state, Optional<Attempt> last) {
-        Name name = opening.getId().getName();
-        Optional<Attempt> approved = Attempt.find(context, name, state.getLastApproved());
-        if (has(context, approved, Status.APPROVED)
-                && (!opening.getRequest().getRenewal() || approved.orElseThrow().isUnderCurrentVersion())) {
-            return approved;
-        }
-        if (!has(context, last, Status.WAITING)) {
-            return Optional.empty();
-        }
-        if (!Openings.artifact(last.orElseThrow().opening()).equals(Openings.artifact(opening))) {
-            throw ApprovalFailures.OTHER_WAITING.reject(name.getName());
-        }
-        return last;
     }
 
     private static boolean has(CallContext context, Optional<Attempt> attempt, Status status) {
@@ -130,6 +114,7 @@ final class AttemptRules {
         Attempt attempt = new Attempt(context, stored.build());
         stored.setBytes(Prepayments.payForAttempt(context, attempt));
         context.put(ApprovalTables.OPENINGS, ApprovalTables.keyOf(opening.getId()), stored.build());
+ context.put(ApprovalTables.DEADLINES, ApprovalTables.deadlineKeyOf(opening), opening.getId());
         return attempt;
     }
 
@@ -185,6 +170,7 @@ final class AttemptRules {
         }
         context.delete(ApprovalTables.ATTEMPTS, ApprovalTables.keyOf(id));
         context.delete(ApprovalTables.OPENINGS, ApprovalTables.keyOf(id));
+ context.delete(ApprovalTables.DEADLINES, ApprovalTables.deadlineKeyOf(attempt.opening()));
         Prepayments.refund(context, attempt.stored());
         return id;
     }

@@ -1,5 +1,7 @@
 package io.quorate.modules.approvals;
 
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import java.util.List;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.Encoding;
@@ -49,6 +51,8 @@ final class Formats {
 
     static void checkVote(Vote vote) {
         requireName("a signer", vote.getSigner(), MAX_PERSON_LENGTH);
+        require(vote.getNumber() >= 1, "statements are numbered from 1");
+        require(List.of(Choice.APPROVE, Choice.REJECT, Choice.WITHDRAW).contains(vote.getChoice()), "a vote must approve, reject or withdraw");
         PlainText.requireLine("a comment", vote.getComment(), 0, MAX_COMMENT_BYTES);
     }
 

@@ -23,7 +23,7 @@ public final class Openings {
     private static final Pattern LINK = Pattern.compile("https?://[!-~]+");
 
     /** 9999-12-31T23:59:59Z, the last time that a statement can show with a year of four digits. */
-    private static final long MAX_TIME = 253_402_300_799_000L;
+    static final long MAX_TIME = 253_402_300_799_000L;
 
     private Openings() {}
 
@@ -63,7 +63,8 @@ public final class Openings {
         Formats.require(id.getNumber() >= 1, "attempts are numbered from 1");
     }
 
-    static void checkName(Name name) {
+    /** @throws IllegalArgumentException with a sentence for its author, if the name is not well-formed */
+    public static void checkName(Name name) {
         Names.requireFull("a policy", name.getPolicy());
         Formats.requireName("a request or amendment", name.getName(), MAX_NAME_LENGTH);
     }
@@ -88,7 +89,7 @@ public final class Openings {
     }
 
     /** A path has one spelling, and does not lead out of the directory in which an approver compares the files. */
-    private static void checkPath(String name) {
+    static void checkPath(String name) {
         Formats.requireName("a subject", name, MAX_SUBJECT_LENGTH);
         String enclosed = "/" + name + "/";
         Formats.require(
@@ -108,7 +109,7 @@ public final class Openings {
     }
 
     /** The hash of what is to be approved: the next version, the subjects or, if there are none, the description. */
-    static ByteString artifact(Opening opening) {
+    public static ByteString artifact(Opening opening) {
         Opening.Builder content = Opening.newBuilder();
         if (opening.hasNextVersion()) {
             content.setNextVersion(opening.getNextVersion());

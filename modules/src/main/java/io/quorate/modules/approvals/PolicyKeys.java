@@ -38,7 +38,12 @@ public final class PolicyKeys {
                 .build();
     }
 
-    static VoterKey signerOf(Signed statement) {
+    /**
+ * The key that has signed a stored statement.
+ *
+ * @throws IllegalArgumentException if its signature is missing or malformed
+ */
+    public static VoterKey signerOf(Signed statement) {
         return VoteSignature.of(statement.getSignature()).key();
     }
 }

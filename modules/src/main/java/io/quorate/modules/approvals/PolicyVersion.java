@@ -127,6 +127,10 @@ public final class PolicyVersion {
         return Formats.hash("quorate.policy.v1", version);
     }
 
+    public Hash pin() {
+ return Hash.of(hash(message).toByteArray());
+}
+
     public Version message() {
         return message;
     }
@@ -144,11 +148,13 @@ public final class PolicyVersion {
         return holders().mapToLong(holder -> holder.keys().size()).sum();
     }
 
-    Stream<KeyHolder> people() {
+    /** The people of all groups. */
+    public Stream<KeyHolder> people() {
         return groups.stream().flatMap(List::stream);
     }
 
-    Stream<KeyHolder> holders() {
+    /** The people, and then the requesters. Somebody who is both occurs twice. */
+    public Stream<KeyHolder> holders() {
         return Stream.concat(people(), requesters.stream());
     }
 

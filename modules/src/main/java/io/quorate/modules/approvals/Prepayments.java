@@ -20,9 +20,9 @@ final class Prepayments {
 
     private Prepayments() {}
 
-    /** Pays for an attempt with all its votes and its cancellation. Returns the bytes that it takes of the quota. */
+    /** Pays for an attempt with its entry among the deadlines, all its votes and its cancellation. Returns the bytes that it takes of the quota. */
     static long payForAttempt(CallContext context, Attempt attempt) {
-        long bytes = attempt.stored().getSerializedSize() + payForStatements(context, 1, POST_QUANTUM_SIGNATURE_BYTES);
+        long bytes = attempt.stored().getSerializedSize() + RECORD_BYTES + payForStatements(context, 1, POST_QUANTUM_SIGNATURE_BYTES);
         for (VoterKey key : attempt.votingKeys()) {
             bytes += payForStatements(
                     context,

@@ -1,5 +1,6 @@
 package io.quorate.modules.approvals;
 
+import java.util.ArrayList;
 import io.quorate.chain.module.StateReader;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Lapse;
@@ -33,7 +34,7 @@ public final class Verdicts {
             verdict.setLapse(endOfApprovals(attempt, time).orElse(Lapse.TOO_FEW_KEYS));
         } else if ((status == Status.WAITING || status == Status.REJECTED)
                 && endOfApprovals(attempt, time).isEmpty()) {
-            verdict.addAllMissing(missing(attempt));
+            verdict.addAllMissing(missing(attempt).stream().map(KeyHolder::name).distinct().sorted().toList());
         }
         return verdict.build();
     }
@@ -51,7 +52,8 @@ public final class Verdicts {
         return Attempt.find(tables, name, state.getLastAttempt()).or(() -> approved);
     }
 
-    static Status status(Attempt attempt, BlockTime time) {
+    /** The status alone, which takes less work than the verdict. */
+    public static Status status(Attempt attempt, BlockTime time) {
         return status(attempt, time, time);
     }
 
@@ -66,11 +68,11 @@ public final class Verdicts {
         if (attempt.isAmendment() && !attempt.isUnderCurrentVersion()) {
             return attempt.state().getWasApproved() ? Status.IN_EFFECT : Status.SUPERSEDED;
         }
-        Predicate<KeyHolder> approves = person -> hasChosen(attempt, person, Choice.APPROVE);
+        Predicate<KeyHolder> approves = person -> attempt.hasChosen(person, Choice.APPROVE);
         if (meetsThreshold(attempt, approves)) {
             return attempt.isAmendment() ? Status.IN_EFFECT : Status.APPROVED;
         }
-        Predicate<KeyHolder> rejects = person -> hasChosen(attempt, person, Choice.REJECT);
+        Predicate<KeyHolder> rejects = person -> attempt.hasChosen(person, Choice.REJECT);
         Predicate<KeyHolder> willing = approves.or(person -> !rejects.test(person) && canApprove(attempt, person));
         if (!meetsThreshold(attempt, willing)) {
             return meetsThreshold(attempt, willing.or(rejects)) ? Status.REJECTED : Status.LAPSED;
@@ -79,7 +81,7 @@ public final class Verdicts {
     }
 
     /** Why an attempt takes no more approvals, apart from its cancellation. None of the reasons ever ends. */
-    static Optional<Lapse> endOfApprovals(Attempt attempt, BlockTime time) {
+    public static Optional<Lapse> endOfApprovals(Attempt attempt, BlockTime time) {
         if (attempt.wasOpenedByStolenKey()) {
             return Optional.of(Lapse.OPENER_KEY_STOLEN);
         }
@@ -97,24 +99,37 @@ public final class Verdicts {
     }
 
     private static boolean meetsThreshold(Attempt attempt, PolicyVersion version, Predicate<KeyHolder> counts) {
-        int needed = attempt.isAmendment()
-                ? version.message().getAmendmentGroups()
-                : version.message().getMinGroups();
-        return version.groups().stream()
-                        .filter(group -> hasEnough(version, group, counts.and(attempt::hasVote)))
-                        .count()
-                >= needed;
+        return groupsWithEnough(attempt, version, counts) >= neededGroups(attempt, version);
+    }
+
+    /** The number of groups that an attempt needs under one of its versions. */
+    public static int neededGroups(Attempt attempt, PolicyVersion version) {
+        return attempt.isAmendment() ? version.message().getAmendmentGroups() : version.message().getMinGroups();
+    }
+
+    /** The number of groups of one of an attempt's versions in which enough approvals stand. */
+    public static long approvingGroups(Attempt attempt, PolicyVersion version) {
+        return groupsWithEnough(attempt, version, person -> attempt.hasChosen(person, Choice.APPROVE));
+    }
+
+    private static long groupsWithEnough(Attempt attempt, PolicyVersion version, Predicate<KeyHolder> counts) {
+        return version.groups().stream().filter(group -> hasEnough(version, group, counts.and(attempt::hasVote))).count();
+    }
+
+    /**
+     * The people whom an attempt waits for: those whose approval can still help, and who have not rejected it. Inboxes, logs
+     * and metrics show an attempt to exactly these people.
+     */
+    public static List<KeyHolder> awaited(Attempt attempt, Verdict verdict) {
+        if (verdict.getStatus() != Status.WAITING) {
+            return List.of();
+        }
+        return missing(attempt).stream().filter(person -> !attempt.hasChosen(person, Choice.REJECT)).toList();
     }
 
     private static boolean hasEnough(PolicyVersion version, List<KeyHolder> group, Predicate<KeyHolder> counts) {
 
         return group.stream().filter(counts).count() >= version.message().getPerGroup();
-    }
-
-    private static boolean hasChosen(Attempt attempt, KeyHolder person, Choice choice) {
-        return attempt.keyOfStandingVote(person)
-                .filter(key -> attempt.voteOf(key).getVote().getChoice() == choice)
-                .isPresent();
     }
 
     private static boolean canApprove(Attempt attempt, KeyHolder person) {
@@ -127,18 +142,18 @@ public final class Verdicts {
     }
 
     /** The people who can approve and have not, in the groups that lack approvals under a version that lacks groups. */
-    private static Set<String> missing(Attempt attempt) {
-        Predicate<KeyHolder> approves = person -> hasChosen(attempt, person, Choice.APPROVE);
-        Set<String> names = new TreeSet<>();
+    private static List<KeyHolder> missing(Attempt attempt) {
+        Predicate<KeyHolder> approves = person -> attempt.hasChosen(person, Choice.APPROVE);
+        List<KeyHolder> people = new ArrayList<>();
         for (PolicyVersion version : attempt.versions()) {
             if (!meetsThreshold(attempt, version, approves)) {
                 version.groups().stream()
                         .filter(group -> !hasEnough(version, group, approves))
                         .flatMap(List::stream)
                         .filter(person -> !approves.test(person) && canApprove(attempt, person))
-                        .forEach(person -> names.add(person.name()));
+                        .forEach(people::add);
             }
         }
-        return names;
+        return people;
     }
 }

@@ -54,13 +54,9 @@ final class VotingRules {
     }
 
     private static void requireVoter(Attempt attempt, Vote vote, VoterKey key) {
-        // An amendment may rename a key's holder. The old name is demanded, so that nobody signs under a name of their
-        // choice.
-        List<KeyHolder> holders = attempt.holdersOf(key);
-        if (holders.isEmpty() || !holders.get(0).name().equals(vote.getSigner())) {
-            throw ApprovalFailures.NOT_VOTER.reject(key.fingerprint(), vote.getSigner());
-        }
-        if (!attempt.hasVote(holders.get(0))) {
+        KeyHolder voter = attempt.voter(key).filter(person -> person.name().equals(vote.getSigner()))
+                .orElseThrow(() -> ApprovalFailures.NOT_VOTER.reject(key.fingerprint(), vote.getSigner()));
+        if (!attempt.hasVote(voter)) {
             throw ApprovalFailures.OWN_REQUEST.reject(vote.getSigner());
         }
         if (attempt.isRevoked(key) && !(vote.getChoice() == Choice.WITHDRAW && hasStandingVote(attempt, key))) {
@@ -71,8 +67,7 @@ final class VotingRules {
     /** Otherwise a revoked key could undo what its holder has since signed with another key. */
     private static boolean hasStandingVote(Attempt attempt, VoterKey key) {
         return attempt.voteOf(key).getVote().getChoice() != Choice.WITHDRAW
-                && attempt.holdersOf(key).stream()
-                        .anyMatch(person -> attempt.keyOfStandingVote(person).equals(Optional.of(key)));
+                && attempt.stands(key);
     }
 
     private static void requireNextNumber(Attempt attempt, Vote vote, VoterKey key) {

@@ -40,6 +40,16 @@ public final class PlainText {
         requireAllowed(what, text.replace('\n', ' '));
     }
 
+    /** Gives a text from any system the form that {@link #requireLines} accepts: line feeds, and four spaces for a tab. */
+    public static String normalizeLines(String text) {
+        return text.replace("\r\n", "\n").replace('\r', '\n').replace("\t", "    ").replaceAll("\n+$", "");
+    }
+
+    /** As {@link #normalizeLines}, for {@link #requireLine}: line ends become spaces. */
+    public static String normalizeLine(String text) {
+        return normalizeLines(text).replace('\n', ' ');
+    }
+
     private static void requireLength(String what, String text, int minBytes, int maxBytes) {
         int length = Encoding.utf8(text).length;
         if (length < minBytes || length > maxBytes) {

@@ -1,5 +1,7 @@
 package io.quorate.node.config;
 
+import io.quorate.api.approvals.PolicyReference;
+import io.quorate.api.text.Quoted;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
@@ -157,6 +159,7 @@ public record NodeConfig(
      *
      * @param listen port 0 picks a free port
      * @param votesPerMinute limit for each instance
+     * @param policies those whose waiting requests the node reports
      * @param tls empty if the node speaks only plain HTTP
      * @param behindProxy whether the operator says that a proxy provides TLS
      * @param isPublic whether callers without a token may read and submit
@@ -166,7 +169,7 @@ public record NodeConfig(
      */
     public record Rpc(
             InetSocketAddress listen,
-            int votesPerMinute,
+            int votesPerMinute, List<PolicyReference> policies,
             Optional<TlsPaths> tls,
             boolean behindProxy,
             boolean isPublic,
@@ -241,7 +244,7 @@ public record NodeConfig(
                 signer(settings, identity, problems));
         Rpc rpc = new Rpc(
                 listen(settings.get(Setting.RPC_EXTERNAL), settings.get(Setting.RPC_PORT)),
-                settings.get(Setting.VOTES_PER_MINUTE),
+                settings.get(Setting.VOTES_PER_MINUTE), policies(settings, problems),
                 tls(settings, problems),
                 settings.get(Setting.RPC_BEHIND_PROXY),
                 settings.get(Setting.RPC_PUBLIC),
@@ -276,6 +279,18 @@ public record NodeConfig(
                 memory,
                 RocksLimits.within(memory.store() - memory.restorer()),
                 settings.get(Setting.UPLINK)));
+    }
+
+    private static List<PolicyReference> policies(Settings settings, Problems problems) {
+        List<PolicyReference> policies = new ArrayList<>();
+        for (String text : settings.get(Setting.POLICIES)) {
+            try {
+                policies.add(new PolicyReference(text));
+            } catch (IllegalArgumentException e) {
+                problems.add("--policies " + Quoted.of(text) + ": " + e.getMessage());
+            }
+        }
+        return List.copyOf(policies);
     }
 
     private static Identity identity(

@@ -163,6 +163,7 @@ public record Setting<T>(
             of("prometheus-port", "PORT", SettingTypes.PORT, "9615", "The port of /metrics.");
     static final Setting<Boolean> PROMETHEUS_EXTERNAL =
             flag("prometheus-external", "Serve metrics on all interfaces, not only on loopback.");
+    static final Setting<List<String>> POLICIES = list("policies", "PIN[,PIN...]", "Policies whose waiting requests the log, the metrics and the dashboard show: by a pin, or as MEMBER/NAME.");
     static final Setting<Integer> VOTES_PER_MINUTE = of(
             "votes-per-minute",
             "N",

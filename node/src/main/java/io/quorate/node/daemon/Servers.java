@@ -115,7 +115,7 @@ public final class Servers implements AutoCloseable {
 
     private static RpcConfig settings(NodeConfig.Rpc rpc, MemoryBudget memory) {
         return RpcConfig.at(rpc.listen())
-                .withVotesPerMinute(rpc.votesPerMinute())
+                .withVotesPerMinute(rpc.votesPerMinute()).withPolicies(rpc.policies())
                 .withHttp(HttpLimits.DEFAULT.within(memory).withConnections(OpenFiles.connections(rpc.connections())));
     }
 

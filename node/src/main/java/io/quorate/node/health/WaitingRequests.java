@@ -1,41 +1,40 @@
 package io.quorate.node.health;
 
+import io.quorate.api.approvals.AttemptSummary;
 import io.quorate.protocol.types.BlockTime;
-import java.time.Duration;
 import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-
 /**
- * The open signed decisions that lack a vote of an instance of this node's member (monitor.md, Requests that wait).
+ * The requests and amendments of the pinned policies that wait for a person of this node's member (monitor.md, Requests that
+ * wait).
  *
- * @param complete false if so many votes are missing that only a part of the requests was read
+ * @param unknownPins the pinned policies that the chain does not have
+ * @param complete false if a signer has so many attempts that only some were examined
  * @param now the time of the newest final block
  */
-public record WaitingRequests(List<Request> requests, boolean complete, BlockTime now) {
+public record WaitingRequests(List<Request> requests, List<String> unknownPins, boolean complete, BlockTime now) {
+
     /**
-     * A request that waits.
+     * An attempt that waits.
      *
-     * @param topic chosen by the opener, and so untrusted
-     * @param opener the member that opened it
-     * @param instances those of this node's member that have not voted
+     * @param people those of this node's member whom it waits for
      */
-    public record Request(
-            String topic, String opener, BlockTime opened, Optional<BlockTime> deadline, List<String> instances) {
+    public record Request(AttemptSummary attempt, List<String> people) {
         public Request {
-            instances = List.copyOf(instances);
+            people = List.copyOf(people);
         }
     }
 
     public WaitingRequests {
         requests = List.copyOf(requests);
+        unknownPins = List.copyOf(unknownPins);
     }
 
-    /** For how long the oldest request has waited; zero if none waits. */
+    /** For how long the oldest request has been open; zero if none waits. */
     public Duration longestWait() {
         return requests.stream()
-                .map(request -> Duration.ofMillis(
-                        Math.max(0, now.millis() - request.opened().millis())))
+                .map(request -> Duration.ofMillis(Math.max(0, now.millis() - request.attempt().openedMillis().millis())))
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }

@@ -1,81 +1,76 @@
 package io.quorate.node.log;
 
-import io.quorate.api.text.Quoted;
-import io.quorate.node.health.WaitingRequests;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.LongSupplier;
+import io.quorate.api.approvals.AttemptSummary;
 import java.util.stream.Collectors;
+import java.time.Duration;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
+import java.util.function.LongSupplier;
+import java.util.Map;
+import io.quorate.api.text.Quoted;
+import java.util.Set;
+import io.quorate.node.health.WaitingRequests;
 /**
- * Logs each request once when it begins to wait for this node's member, and once more after each start of the node
- * (monitor.md, Requests that wait). Not thread-safe.
+ * Logs each request or amendment whenever it begins to wait for this node's member, and once more after each start of the
+ * node (monitor.md, Requests that wait). Not thread-safe.
  */
 public final class RequestLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.requests");
-    private static final String LIST = "quorate decision list --waiting";
-    private static final int MAX_INSTANCES = 5;
+    private static final String LIST = "quorate approval list --waiting";
+    private static final int MAX_PEOPLE = 5;
     private static final Duration REPEAT = Duration.ofMinutes(10);
 
     private final LongSupplier nanoClock;
     private final RepeatLimit<String> warnings;
 
-    /** Each opening member has its own limit, so that one cannot use up the lines of the others. */
+    /** Each signer of a pinned policy has their own limit, so that one cannot use up the lines of the others. */
     private final Map<String, LogRateLimit> limits = new HashMap<>();
 
-    private Set<String> knownTopics = Set.of();
+    private Set<String> known = Set.of();
 
     public RequestLog(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         this.warnings = new RepeatLimit<>(REPEAT, nanoClock);
     }
 
-    /** Logs the requests that did not wait at the previous call. */
+    /** Logs the attempts that did not wait at the previous call. */
     public void report(WaitingRequests waiting) {
         limits.values().forEach(limit -> limit.suppressed().ifPresent(LOG::warn));
         for (WaitingRequests.Request request : waiting.requests()) {
-            if (!knownTopics.contains(request.topic())
-                    && limits.computeIfAbsent(request.opener(), this::newLimit).shouldWarn()) {
+            AttemptSummary attempt = request.attempt();
+            String signer = Quoted.of(attempt.signer()) + " under policy " + attempt.policy();
+            if (!known.contains(describe(attempt)) && limits.computeIfAbsent(signer, this::newLimit).shouldWarn()) {
                 write(request);
             }
         }
-        knownTopics =
-                waiting.requests().stream().map(WaitingRequests.Request::topic).collect(Collectors.toSet());
+        known = waiting.requests().stream().map(request -> describe(request.attempt())).collect(Collectors.toSet());
         if (!waiting.complete() && warnings.isDue("incomplete")) {
-            LOG.warn("too many requests wait for this member to log and count them all; {} shows them", LIST);
+            LOG.warn("a signer of a pinned policy has too many open attempts to examine them all, so some that wait may be missing from the log and the metrics: {} shows the others", LIST);
+        }
+        if (!waiting.unknownPins().isEmpty() && warnings.isDue("unknown")) {
+            LOG.warn("the chain has no policy {}: publish it, or correct the setting policies", String.join(" and no policy ", waiting.unknownPins()));
         }
     }
 
-    private LogRateLimit newLimit(String opener) {
-        return new LogRateLimit("a request of member " + opener + " began to wait", LIST + " shows them", nanoClock);
+    private LogRateLimit newLimit(String signer) {
+        return new LogRateLimit("a request of " + signer + " began to wait", LIST + " shows them", nanoClock);
     }
 
-    /** The commands do not contain the topic, because somebody may paste them into a shell. */
+    private static String describe(AttemptSummary attempt) {
+        return (attempt.amendment() ? "amendment " : "request ") + Quoted.of(attempt.name()) + " (attempt " + attempt.attempt() + ") of policy " + attempt.policy();
+    }
+
+    /** The commands do not contain the name, because somebody may paste them into a shell. */
     private static void write(WaitingRequests.Request request) {
-        LOG.info(
-                "request {} of member {} waits for a vote of {}, {}: open the dashboard, or run {} and then quorate"
-                        + " approve or quorate reject",
-                Quoted.of(request.topic()),
-                request.opener(),
-                names(request.instances()),
-                request.deadline()
-                        .map(end ->
-                                "until " + Instant.ofEpochMilli(end.millis()).truncatedTo(ChronoUnit.SECONDS))
-                        .orElse("without a deadline"),
-                LIST);
+        LOG.info("{} waits for a vote of {}, until {}: open the dashboard, or run {} and then quorate approve or quorate reject",
+                describe(request.attempt()), names(request.people()), Instant.ofEpochMilli(request.attempt().deadlineMillis().millis()), LIST);
     }
 
-    private static String names(List<String> instances) {
-        String first = instances.stream().limit(MAX_INSTANCES).collect(Collectors.joining(", "));
-        return instances.size() > MAX_INSTANCES
-                ? first + " and " + (instances.size() - MAX_INSTANCES) + " more"
-                : first;
+    private static String names(List<String> people) {
+        String first = people.stream().limit(MAX_PEOPLE).map(Quoted::of).collect(Collectors.joining(", "));
+        return people.size() > MAX_PEOPLE ? first + " and " + (people.size() - MAX_PEOPLE) + " more" : first;
     }
 }

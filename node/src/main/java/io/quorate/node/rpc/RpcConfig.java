@@ -1,5 +1,7 @@
 package io.quorate.node.rpc;
 
+import java.util.List;
+import io.quorate.api.approvals.PolicyReference;
 import io.quorate.network.http.HttpLimits;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
@@ -17,6 +19,7 @@ import java.util.Set;
  * @param access who may call
  * @param votesPerMinute maximum number of votes of one instance in any minute
  * @param subscriptions limits of subscriptions
+ * @param policies those that the operator has pinned
  */
 public record RpcConfig(
         InetSocketAddress bind,
@@ -24,10 +27,10 @@ public record RpcConfig(
         Calls calls,
         Access access,
         int votesPerMinute,
-        Subscriptions subscriptions) {
+        Subscriptions subscriptions, List<PolicyReference> policies) {
     /** The defaults of limits.md and ledger.md, with this address. */
     public static RpcConfig at(InetSocketAddress bind) {
-        return new RpcConfig(bind, HttpLimits.DEFAULT, Calls.DEFAULT, Access.development(), 50, Subscriptions.DEFAULT);
+        return new RpcConfig(bind, HttpLimits.DEFAULT, Calls.DEFAULT, Access.development(), 50, Subscriptions.DEFAULT, List.of());
     }
 
     /**
@@ -43,27 +46,32 @@ public record RpcConfig(
 
     /** A copy with other HTTP limits. */
     public RpcConfig withHttp(HttpLimits other) {
-        return new RpcConfig(bind, other, calls, access, votesPerMinute, subscriptions);
+        return new RpcConfig(bind, other, calls, access, votesPerMinute, subscriptions, policies);
     }
 
     /** A copy with other limits of calls. */
     public RpcConfig withCalls(Calls other) {
-        return new RpcConfig(bind, http, other, access, votesPerMinute, subscriptions);
+        return new RpcConfig(bind, http, other, access, votesPerMinute, subscriptions, policies);
     }
 
     /** A copy with other access rules. */
     public RpcConfig withAccess(Access other) {
-        return new RpcConfig(bind, http, calls, other, votesPerMinute, subscriptions);
+        return new RpcConfig(bind, http, calls, other, votesPerMinute, subscriptions, policies);
     }
 
     /** A copy with another maximum of votes per minute. */
     public RpcConfig withVotesPerMinute(int other) {
-        return new RpcConfig(bind, http, calls, access, other, subscriptions);
+        return new RpcConfig(bind, http, calls, access, other, subscriptions, policies);
+    }
+
+    /** A copy with other pinned policies. */
+    public RpcConfig withPolicies(List<PolicyReference> other) {
+        return new RpcConfig(bind, http, calls, access, votesPerMinute, subscriptions, List.copyOf(other));
     }
 
     /** A copy with other limits of subscriptions. */
     public RpcConfig withSubscriptions(Subscriptions other) {
-        return new RpcConfig(bind, http, calls, access, votesPerMinute, other);
+        return new RpcConfig(bind, http, calls, access, votesPerMinute, other, policies);
     }
 
     /**

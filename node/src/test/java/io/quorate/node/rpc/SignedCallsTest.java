@@ -166,7 +166,7 @@ class SignedCallsTest {
         RpcConfig usual = RpcHarness.defaults();
         assertThat(usual.votesPerMinute()).isEqualTo(50);
         RpcConfig three =
-                new RpcConfig(usual.bind(), usual.http(), usual.calls(), usual.access(), 3, usual.subscriptions());
+                usual.withVotesPerMinute(3);
         try (RpcHarness rpc = new RpcHarness(directory, three).withLedger()) {
             rpc.result("system.register", "['a']");
             for (int i = 0; i < 3; i++) {

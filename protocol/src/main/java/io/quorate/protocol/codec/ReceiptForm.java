@@ -30,6 +30,8 @@ final class ReceiptForm {
         receipt.descent().forEach(header -> wire.addDescent(bytes(header)));
         if (receipt.claim() instanceof Receipt.Entry entry) {
             wire.setEntry(entry(entry));
+        } else if (receipt.claim() instanceof Receipt.Entries several) {
+            several.entries().forEach(entry -> wire.getEntriesBuilder().addEntries(entry(entry)));
         } else if (receipt.claim() instanceof Receipt.Execution execution) {
             wire.setExecution(Wire.ExecutionClaim.newBuilder()
                     .setResult(ByteString.copyFrom(execution.result().toBytes()))
@@ -133,6 +135,7 @@ final class ReceiptForm {
     private static Receipt.Claim claim(Wire.Receipt wire) {
         return switch (wire.getClaimCase()) {
             case ENTRY -> entry(wire.getEntry());
+case ENTRIES -> new Receipt.Entries(wire.getEntries().getEntriesList().stream().map(ReceiptForm::entry).toList());
             case EXECUTION ->
                 new Receipt.Execution(
                         TransactionResult.fromBytes(

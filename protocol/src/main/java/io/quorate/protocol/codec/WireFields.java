@@ -54,7 +54,8 @@ final class WireFields {
                 .list(Receipt.MAX_STEPS, "Steps.steps")
                 .list(Receipt.MAX_DESCENT, BlockHeader.BYTES, "Receipt.descent")
                 .list(Receipt.MAX_PARTS, "EntryClaim.parts")
-                .list(Receipt.MAX_GAPS, "UnexecutedClaim.gaps")
+                .list(Receipt.MAX_ENTRIES, "EntriesClaim.entries")
+.list(Receipt.MAX_GAPS, "UnexecutedClaim.gaps")
                 .list(SparseMerkleProof.MAX_DEPTH, Hash.SIZE, "EntryClaim.siblings")
                 .list(SparseMerkleProof.MAX_DEPTH, Hash.SIZE, "Gap.siblings")
                 .list(Limits.MAX_PATH, Hash.SIZE, "ExecutionClaim.siblings");

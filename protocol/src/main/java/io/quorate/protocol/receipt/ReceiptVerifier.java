@@ -278,6 +278,10 @@ public final class ReceiptVerifier {
     private void checkClaim(Receipt receipt) throws CheckFailedException {
         if (receipt.claim() instanceof Receipt.Entry entry) {
             check(receipt.proven(), entry);
+        } else if (receipt.claim() instanceof Receipt.Entries several) {
+            for (Receipt.Entry entry : several.entries()) {
+                checkProof(receipt.proven(), entry);
+            }
         } else if (receipt.claim() instanceof Receipt.Execution execution) {
             check(receipt.proven(), execution);
         } else if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {

@@ -23,11 +23,14 @@ public record Receipt(
     /** Maximum length of an encoded receipt whose claim has no parts, in bytes. */
     public static final int MAX_BYTES = 4 * 1024 * 1024;
 
-    /** The same with parts: there is room for {@link #MAX_PARTS} of over 4 KiB each, with their proofs. */
+    /** The same with parts or with several entries: there is room for {@link #MAX_PARTS} of over 4 KiB each, with their proofs. */
     public static final int MAX_BYTES_WITH_PARTS = MAX_BYTES + 6 * 1024 * 1024;
 
     /** Maximum number of the parts of an entry. */
     public static final int MAX_PARTS = 1_024;
+
+    /** Maximum number of the entries of an {@link Entries} claim. */
+    public static final int MAX_ENTRIES = 8_192;
 
     public static final int MAX_STEPS = 1_024;
 
@@ -101,6 +104,23 @@ public record Receipt(
     }
 
     /**
+     * Claims the values or the absence of several entries of one state. An entry that it lacks is unknown, so a reader must
+     * refuse the receipt if it needs that entry.
+     */
+    public record Entries(List<Entry> entries) implements Claim {
+        /**
+         * Copies the list.
+         *
+         * @throws IllegalArgumentException if it is empty or too long, or if an entry has parts
+         */
+        public Entries {
+            require(!entries.isEmpty() && entries.size() <= MAX_ENTRIES, "a claim has 1 to " + MAX_ENTRIES + " entries");
+            require(entries.stream().allMatch(entry -> entry.parts.isEmpty()), "one of several entries has parts");
+            entries = List.copyOf(entries);
+        }
+    }
+
+    /**
      * Claims that a transaction was executed, with this result.
      *
      * @param result its canonical bytes are a leaf under the header's results root
@@ -156,7 +176,7 @@ public record Receipt(
 
     /** The length that the encoding of this receipt must not exceed. */
     public int maxBytes() {
-        return claim instanceof Entry entry && !entry.parts().isEmpty() ? MAX_BYTES_WITH_PARTS : MAX_BYTES;
+        return claim instanceof Entries || (claim instanceof Entry entry && !entry.parts().isEmpty()) ? MAX_BYTES_WITH_PARTS : MAX_BYTES;
     }
 
     /** A copy with another seal. */

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.ModuleRpc;
@@ -23,7 +24,7 @@ public final class BuiltInRpc implements ModuleRpc {
     }
 
     @Override
-    public List<Object> methods(StateReads reads, SignedCalls calls) {
+    public List<Object> methods(StateReads reads, SignedCalls calls, RpcConfig config) {
         InstanceCalls instances = new InstanceCalls(node, keys);
         CallerNames names = new CallerNames(node, keys.operator().publicKey());
         ChangedDecisions changes = new ChangedDecisions(reads);
@@ -36,7 +37,9 @@ public final class BuiltInRpc implements ModuleRpc {
                 new ApprovalMethods(node, reads, calls, keys.operator(), relay, changes, names),
                 new ListMethods(reads),
                 new StateMethods(node, reads, names),
-                new ValueMethods(reads, keys.operator(), calls, names));
+                new ValueMethods(reads, keys.operator(), calls, names),
+ new PolicyMethods(reads, config.policies()),
+ new StatementMethods(node, reads, new ApprovalRelay(node, reads, calls, keys.operator())));
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class Methods {
                 new PeerMethods(node, workers),
                 new BanMethods(node),
                 new StorageMethods(node, workers));
-        return Stream.concat(builtIn.methods(reads, calls).stream(), general)
+        return Stream.concat(builtIn.methods(reads, calls, config).stream(), general)
                 .flatMap(RpcFunctions::of)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.List;
 /** What modules add to the general RPC methods. Implementations are thread-safe. */
 public interface ModuleRpc {
     /** Returns objects whose methods are annotated with {@code RpcFunction}. */
-    List<Object> methods(StateReads reads, SignedCalls calls);
+    List<Object> methods(StateReads reads, SignedCalls calls, RpcConfig config);
 
     /**
      * Checks a transaction signed by a client before the node gossips it.

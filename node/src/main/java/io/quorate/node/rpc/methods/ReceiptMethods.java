@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
@@ -62,7 +63,7 @@ final class ReceiptMethods {
             scope = Scope.READ)
     @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the"
             + " absence of a decision (with its electors and votes) or key, the result of a final transaction or, given its expiry, that a"
-            + " transaction never executed. Specify exactly one of decision, key and tx.")
+            + " transaction never executed. With policy, it proves the state of a request or amendment, or else the policy's history. Specify exactly one of decision, key, tx and policy.")
     CompletableFuture<RpcAnswer<EncodedReceipt>> receipt(
             @Doc("the decision's topic") @Values(min = 1, max = 256) Optional<String> decision,
             @Doc("the key, of the key-value store or of a table") @Values(max = Table.MAX_KEY_BYTES)
@@ -76,6 +77,9 @@ final class ReceiptMethods {
                     Optional<Height> from,
             ReadOptions options,
             @Doc("the table that contains key, as module/table") Optional<String> table,
+            @Doc("the pin of a policy") Optional<Hash> policy,
+            @Doc("with policy: the name of a request") @Values(min = 1, max = 128) Optional<String> request,
+            @Doc("with policy: the name of an amendment") @Values(min = 1, max = 128) Optional<String> amendment,
             Arguments call)
             throws RpcException {
         if (table.isPresent()) {
@@ -85,10 +89,16 @@ final class ReceiptMethods {
             var unused = Arguments.valid(
                     "table", () -> ModuleNames.requireTable(node.chain().schemas(), table.get()));
         }
-        if (Stream.of(decision, key, tx).filter(Optional::isPresent).count() != 1) {
+        if (Stream.of(decision, key, tx, policy).filter(Optional::isPresent).count() != 1) {
             throw Arguments.invalid(
                     tx.isPresent() ? "tx" : key.isPresent() ? "key" : "decision",
-                    "is invalid: specify exactly one of \"decision\", \"key\" and \"tx\"");
+                    "is invalid: specify exactly one of \"decision\", \"key\", \"tx\" and \"policy\"");
+        }
+        if ((request.isPresent() || amendment.isPresent()) && (policy.isEmpty() || request.isPresent() == amendment.isPresent())) {
+            throw Arguments.invalid(request.isPresent() ? "request" : "amendment", "is invalid: specify \"policy\", and at most one of \"request\" and \"amendment\"");
+        }
+        if (policy.isPresent()) {
+            return reads.read(options, call.caller(), limited((state, asOf) -> build(state.height(), ofPolicy(state, policy.get(), request, amendment), from)));
         }
         if (tx.isPresent()) {
             // An execution never changes, so a stale node may prove it too.
@@ -112,6 +122,14 @@ final class ReceiptMethods {
                 options,
                 call.caller(),
                 limited((state, asOf) -> build(state.height(), entries.claim(kind, name, state), from)));
+    }
+
+    private static Receipt.Claim ofPolicy(StateSnapshot state, Hash pin, Optional<String> request, Optional<String> amendment) throws RpcException {
+        try {
+            return ReceiptEntries.ofPolicy(state, pin, request.or(() -> amendment), amendment.isPresent());
+        } catch (IllegalArgumentException e) {
+            throw Arguments.invalid("policy", "has too many or too large versions since this pin for one receipt: use a later pin");
+        }
     }
 
     private StateReads.Query<EncodedReceipt> limited(StateReads.Query<Receipt> receipt) {

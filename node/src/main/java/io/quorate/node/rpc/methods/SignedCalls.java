@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.protocol.types.BlockTime;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -116,6 +117,11 @@ public final class SignedCalls {
                     .asException();
         }
     }
+
+    /** The time at which {@link #requireSuccess} tries an operation. */
+    public BlockTime now() {
+ return submitter.now();
+}
 
     /** Sends an instance's operation, and answers with a record made of its result. */
     public <T> CompletableFuture<RpcAnswer<T>> send(Ready operation, Function<Executed, T> result) {

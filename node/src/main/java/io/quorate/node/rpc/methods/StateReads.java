@@ -73,7 +73,7 @@ public final class StateReads {
     }
 
     /** Queues a read for a worker. Any thread may call this. */
-    <T> CompletableFuture<RpcAnswer<T>> queue(ReadOptions options, Caller caller, Query<T> query) {
+    public <T> CompletableFuture<RpcAnswer<T>> queue(ReadOptions options, Caller caller, Query<T> query) {
         Read<T> read = new Read<>(options, caller, query);
         read.resume(read::attempt);
         return read.answer;

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks;
 
+import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
@@ -14,9 +15,6 @@ import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumModule;
-import io.quorate.modules.statements.Request;
-import io.quorate.modules.statements.VoteSignature;
-import io.quorate.modules.statements.VoteStatement;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.port.Application;
@@ -126,41 +124,30 @@ public enum Workload {
                     instance(number), own("decision-" + number / VOTES), "value-" + number % 3, nonce(number));
         }
     },
-    /** Relays signed votes, {@value #VOTES} on each request. The ledger checks the SSH signature of each. */
-    CAST_SIGNED_VOTE {
+    /** Relays approvals, {@value #VOTES} on each request. The ledger checks the SSH signature of each. */
+    APPROVE_REQUEST {
         @Override
         void prepare(LedgerState state) {
-            openRequests(state, BLOCK / VOTES, VOTES);
+            state.run(List.of(state.transaction(LedgerState.key(LedgerState.CLIENT), ApprovalOperations.publish(state))));
+            state.run(transactions(state, BLOCK / VOTES, number -> ApprovalOperations.open(state, number)));
         }
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return signed(state, number, Optional.of("approve"));
+            return ApprovalOperations.vote(state, number / VOTES, number % VOTES, Choice.APPROVE);
         }
     },
-    /** Relays signed withdrawals of such votes. */
-    WITHDRAW_VOTE {
+    /** Relays signed withdrawals of such approvals. */
+    WITHDRAW_APPROVAL {
         @Override
         void prepare(LedgerState state) {
-            CAST_SIGNED_VOTE.prepare(state);
-            state.run(CAST_SIGNED_VOTE.block(state));
+            APPROVE_REQUEST.prepare(state);
+            state.run(APPROVE_REQUEST.block(state));
         }
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return signed(state, number, Optional.empty());
-        }
-    },
-    /** Cancels requests that have four electors and no votes. */
-    CANCEL_DECISION {
-        @Override
-        void prepare(LedgerState state) {
-            openRequests(state, BLOCK, 2);
-        }
-
-        @Override
-        Operation operation(LedgerState state, int number) {
-            return QuorumCalls.cancel(own("request-" + number));
+            return ApprovalOperations.vote(state, number / VOTES, number % VOTES, Choice.WITHDRAW);
         }
     },
     /** Puts values of 32 bytes under new keys. */
@@ -340,7 +327,6 @@ public enum Workload {
     private static final int INSTANCES = Electorate.MAX_SIZE;
     private static final int VALUES = 10_000;
     private static final BlockTime COMMIT_DEADLINE = new BlockTime(60_000);
-    private static final Request REQUEST = new Request("A release", "", List.of(), Optional.empty());
 
     abstract Operation operation(LedgerState state, int number);
 
@@ -421,28 +407,6 @@ public enum Workload {
                 Weighting.EQUAL,
                 new BallotRule.Secret(COMMIT_DEADLINE, COMMIT_DEADLINE.plus(Duration.ofHours(1))));
         state.run(transactions(state, BLOCK / VOTES, number -> QuorumCalls.open(own("decision-" + number), rules)));
-    }
-
-    /** Each request lists its voters and as many others, so that their votes leave it open. */
-    private static void openRequests(LedgerState state, int count, int voters) {
-        state.run(transactions(state, count, request -> {
-            List<String> electors = IntStream.range(request * voters, (request + 2) * voters)
-                    .mapToObj(number -> instance(number % INSTANCES))
-                    .toList();
-            DecisionRules rules = new DecisionRules(
-                    new Electorate.Listed(electors),
-                    QuorumKind.SUPERMAJORITY,
-                    Weighting.EQUAL,
-                    BallotRule.withoutDeadline());
-            return QuorumCalls.open(own("request-" + request), rules, Optional.of(REQUEST));
-        }));
-    }
-
-    /** The signed vote of the instance with this number or, without a value, its withdrawal. */
-    private static Operation signed(LedgerState state, int number, Optional<String> value) {
-        VoteStatement statement = new VoteStatement(
-                state.chain(), own("request-" + number / VOTES), REQUEST, instance(number), value, "");
-        return QuorumCalls.relay(statement, VoteSignature.sign(LedgerState.signer(instance(number)), statement));
     }
 
     private static Operation commit(LedgerState state, int number) {

@@ -111,7 +111,6 @@ class InputFilesTest {
             strings = {
                 "genesis show DIR/file",
                 "--config DIR/file",
-                "verify x --chain dev --decision a/b --policy DIR/file",
                 "member sign DIR/file",
                 "proposal new --admit DIR/file --stake 1 --alice",
                 "key import --purpose node --base-path DIR --no-passphrase --in DIR/file",

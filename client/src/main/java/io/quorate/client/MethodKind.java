@@ -18,7 +18,6 @@ enum MethodKind {
             case "system.get_state",
                     "system.instances",
                     "system.quorum.list",
-                    "system.quorum.statement",
                     "kv.get",
                     "module.query",
                     "kv.prove",

@@ -32,7 +32,6 @@ public final class ProvenDecision {
         BuiltInQueries queries = new BuiltInQueries(key -> Optional.ofNullable(state.get(key))
                 .orElseThrow(() -> new IllegalArgumentException("the receipt lacks a part of the decision")));
         try {
-            SignedEntries.check(entry);
             return queries.decision(entry.name(), proven.under().time());
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException("the weights of the decision overflow", e);

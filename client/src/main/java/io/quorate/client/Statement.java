@@ -154,12 +154,8 @@ public final class Statement {
         long support = decision.votes().stream()
                 .filter(vote -> vote.value().equals(result))
                 .count();
-        long withdrawn = decision.signed().stream()
-                .flatMap(signed -> signed.ballots().stream())
-                .filter(ballot -> ballot.isInTally() && ballot.withdrawal().isPresent())
-                .count();
         return is + ": " + Quoted.of(result) + " with " + (support == decision.voteCount() ? "" : support + " of ")
-                + votes + (withdrawn == 0 ? "" : " (" + withdrawn + " withdrawn since)");
+                + votes ;
     }
 
     private static String stored(StoredValue stored) {

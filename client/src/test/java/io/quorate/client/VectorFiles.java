@@ -41,12 +41,6 @@ final class VectorFiles {
         }
     }
 
-    /** A genesis that was added before. */
-    Genesis genesis(String name) {
-        return GenesisFormat.parse(
-                chains.get("genesis/" + name + ".json").toString().getBytes(UTF_8), name);
-    }
-
     /** Returns the names of the files. */
     Set<String> write(Path directory) throws IOException {
         Map<String, JsonNode> files = new TreeMap<>(chains);

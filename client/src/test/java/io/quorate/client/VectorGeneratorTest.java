@@ -19,11 +19,6 @@ class VectorGeneratorTest {
         new EncodingVectors(out).generate();
         new ReceiptVectors(out).generate();
         new ForgedVectors(out).generate();
-        new StatementVectors(out).generate();
-        new InvalidPolicyVectors(out).generate();
-        new PolicyVectors(out).generate();
-        new ForgedApprovalVectors(out).generate(out.genesis("restarted"));
-        new MalformedDecisionVectors(out).generate();
 
         Path written = Path.of("target/vectors");
         for (String name : out.write(written)) {

@@ -14,22 +14,16 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.client.About;
-import io.quorate.client.Approver;
-import io.quorate.client.ForgedState;
 import io.quorate.client.OfflineVerifier;
-import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.modules.quorum.QuorumCalls;
-import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -38,7 +32,6 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,8 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -266,134 +257,41 @@ class LyingNodeTest {
         }
     }
 
-    /** The case of verifying.md, Policies: one key opens a topic for its own instance, and a node names others. */
     @Test
-    void selfApprovalFailsThePolicyEvenIfTheNodeLiesAboutTheVoters() throws Exception {
-        String topic = "alice/" + name("topic");
-        Path policy = policy(
-                "alice/real-approver", VoterKey.of(DevelopmentKeys.BOB.owner().publicKey()));
-        succeeds("request", topic, "--policy", policy(INSTANCE, ownKey()).toString(), "--description", "by myself");
-        assertThat(gate(topic, "--policy", policy.toString()).status())
-                .as("it does not wait for the end")
-                .isEqualTo(1);
-        approve(topic);
+    void aGateShowsTheRealVotersEvenIfTheNodeNamesOthers() {
+        String topic = decided();
         byzantine().change("system.get_state", result -> {
             in(result, "/decision/votes/0").put("instanceId", "alice/real-approver");
             return result;
         });
 
-        CommandResult strict = gate(topic, "--policy", policy.toString());
-        CommandResult lenient = gate(topic, "--any-rules");
+        CommandResult gate = gate(topic, "--any-rules");
 
-        assertThat(strict.status()).as(strict.toString()).isEqualTo(1);
-        assertThat(strict.out())
-                .startsWith("NOT PASSED")
-                .containsPattern("vote +" + INSTANCE + " .* the policy does not name this voter")
-                .contains("no vote    alice/real-approver");
-        assertThat(lenient.status()).as(lenient.toString()).isZero();
-        assertThat(lenient.out()).contains("not checked", INSTANCE).doesNotContain("real-approver");
-        assertThat(gate(topic).status()).as("neither option").isEqualTo(2);
+        assertThat(gate.status()).as(gate.toString()).isZero();
+        assertThat(gate.out()).contains("not checked", INSTANCE).doesNotContain("real-approver");
+        assertThat(gate(topic).status()).as("without --any-rules").isEqualTo(2);
     }
 
     @Test
-    void aGatePassesOnlyWithAllVotesAndVerifyShowsThem() throws Exception {
-        String topic = "alice/" + name("topic");
-        String policy = policy(INSTANCE, ownKey()).toString();
-        String receipt = directory.resolve("approval.receipt").toString();
-        succeeds("request", topic, "--policy", policy, "--description", "a release");
-        assertThat(gate(topic, "--policy", policy).status()).as("still open").isEqualTo(3);
-        approve(topic);
+    void aGatePassesOnlyWithAllVotesAndVerifyShowsThem() {
+        String topic = decided();
+        String receipt = directory.resolve("decision.receipt").toString();
 
-        assertThat(gate(topic, "--policy", policy, "--receipt", receipt).status())
-                .isZero();
+        assertThat(gate(topic, "--any-rules", "--receipt", receipt).status()).isZero();
         assertThat(CommandResult.of("verify", receipt, "--chain", "dev").out())
-                .containsPattern("vote +" + INSTANCE + " +\"yes\".* key " + Pattern.quote(ownKey().fingerprint()));
-        for (String expected : List.of("yes", "no")) {
-            CommandResult verified = CommandResult.of(
-                    "verify",
-                    receipt,
-                    "--chain",
-                    "dev",
-                    "--policy",
-                    policy,
-                    "--decision",
-                    topic,
-                    "--expect",
-                    expected,
-                    "--json");
-            assertThat(verified.status()).as(verified.toString()).isEqualTo(expected.equals("yes") ? 0 : 1);
-            assertThat(Rpc.JSON.readTree(verified.out()).path("approved").asText())
-                    .isEqualTo("" + expected.equals("yes"));
-        }
+                .containsPattern("vote +" + INSTANCE + " +\"yes\"");
 
-        changeReceipts(sent -> sent.getEntryBuilder().removeParts(2));
-        CommandResult omitted = gate(topic, "--policy", policy);
+        changeReceipts(sent -> sent.getEntryBuilder().removeParts(0));
+        CommandResult omitted = gate(topic, "--any-rules");
         assertThat(omitted.status()).as(omitted.toString()).isEqualTo(4);
         assertThat(omitted.err()).contains("failed verification at check parts");
     }
 
-    @Test
-    void anApproverActsNeitherOnAnOldReceiptNorOnForgedVotes() throws Exception {
+    /** Returns the topic of a new decision that one vote has decided. */
+    private String decided() {
         String topic = "alice/" + name("topic");
-        succeeds("request", topic, "--policy", policy(INSTANCE, ownKey()).toString(), "--description", "a release");
-        String[] reject = {"reject", topic, "--instance", INSTANCE, "--yes"};
-
-        forgeReceipts(state -> state.at(new BlockTime(System.currentTimeMillis() - 3_600_000)));
-        assertThat(refused(runVerified(reject))).contains("too old");
-
-        byzantine().stopLying();
-        approve(topic);
-        forgeReceipts(state ->
-                state.ballot(INSTANCE, ballot -> ballot.getSignedBuilder().setComment("looks good")));
-        assertThat(refused(runVerified(reject))).contains("whose signature is invalid");
-    }
-
-    /** The node has all consensus keys. */
-    private void forgeReceipts(UnaryOperator<ForgedState> forgery) {
-        byzantine().change("chain.receipt", result -> {
-            Receipt genuine = Json.parse(result, EncodedReceipt.class).decode();
-            return Json.of(EncodedReceipt.of(
-                    forgery.apply(new ForgedState(GENESIS, genuine)).receipt()));
-        });
-    }
-
-    @Test
-    void aPolicyGetsNoOtherApproverThanTheOneAskedFor() {
-        byzantine().change("system.get_state", result -> {
-            if (result.has("instance")) {
-                in(result, "/instance").put("instanceId", "alice/accomplice");
-            }
-            return result;
-        });
-
-        CommandResult created = CommandResult.of(
-                "policy",
-                "create",
-                "--instances",
-                INSTANCE,
-                "--rpc",
-                byzantine().url());
-
-        assertThat(refused(created)).contains("instead of " + INSTANCE);
-    }
-
-    private VoterKey ownKey() throws InterruptedException {
-        return VoterKey.parse(new Rpc(cluster.node("alice"))
-                .result("system.get_state", Map.of("instanceId", INSTANCE))
-                .at("/instance/voterKey")
-                .asText());
-    }
-
-    private void approve(String topic) {
-        CommandResult approved = runVerified("approve", topic, "--instance", INSTANCE, "--value", "yes", "--yes");
-        assertThat(approved.status()).as(approved.toString()).isZero();
-    }
-
-    private Path policy(String approver, VoterKey key) throws IOException {
-        Policy policy =
-                new Policy(GENESIS.chain(), List.of(List.of(new Approver(approver, key))), 1, 1, Optional.empty());
-        return Files.writeString(
-                directory.resolve(name("policy") + ".json"), policy.toJson().toString());
+        succeeds("vote", "--instance", INSTANCE, "--decision", topic, "--value", "yes", "--total-instances", "1");
+        return topic;
     }
 
     private CommandResult gate(String topic, String... more) {

@@ -2,17 +2,11 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.cli.CommandResult;
-import io.quorate.cli.vectors.Vectors;
-import io.quorate.client.Approval;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.receipt.Check;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,8 +14,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The second implementation of the formats, against the vectors, the Java verifier and real nodes. */
 class TypeScriptClientTest {
@@ -59,61 +51,12 @@ class TypeScriptClientTest {
         Map<String, Integer> verdicts = new MutatedReceipts(48).write(cases, MutatedReceipts.COUNT);
 
         assertThat(verdicts.keySet())
-                .contains("proven", "approved", "invalid-policy")
+                .contains("proven")
                 .containsAll(Stream.of(Check.values())
                         .map(check -> "refused " + check.id())
                         .toList())
-                .containsAll(Stream.of(Approval.Demand.values())
-                        .map(demand -> "unmet " + demand.id())
-                        .toList());
+                ;
         assertThat(runTests("QUORATE_CASES='" + cases + "'", "test:agreement")).contains("10000 cases agree");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "three for and one against",
-                "the approver left after the vote",
-                "withdrawn by an operator",
-                "forged: signed by a consensus key"
-            })
-    void theVerifierInOneFilePrintsAndExportsWhatQuorateVerifyDoes(String name, @TempDir Path directory)
-            throws Exception {
-        Programs.require("ssh-keygen", "apt-get install openssh-client");
-        JsonNode vector = Vectors.cases("policies").stream()
-                .filter(candidate -> candidate.path("name").asText().equals(name))
-                .findFirst()
-                .orElseThrow();
-        Files.write(directory.resolve("receipt"), Vectors.receipt(vector));
-        Files.writeString(
-                directory.resolve("policy.json"), vector.path("policy").asText());
-        Files.writeString(directory.resolve("app.tar.gz"), "version 1.4.0");
-        String options = " DIR/receipt --policy DIR/policy.json --file DIR/app.tar.gz --export DIR/out --decision "
-                + vector.path("topic").asText() + " --chain "
-                + shell.directory().resolve("docs/spec/vectors/genesis/basic.json");
-
-        Programs.Ran node =
-                shell.run("node typescript/dist/quorate-verify.mjs" + options.replace("DIR", directory.toString()));
-        if (node.status() == 0) {
-            List<String> commands = node.out()
-                    .lines()
-                    .filter(line -> line.startsWith("  ssh-keygen"))
-                    .toList();
-            assertThat(commands).hasSize(3);
-            run("(cd '" + directory + "/out' &&" + String.join(" &&", commands) + " && mv ../out ../of-node)");
-        }
-        CommandResult java = Cli.run(directory, "verify" + options);
-
-        assertThat(node.status()).isEqualTo(java.status());
-        assertThat(withoutTheClaim(node.out())).isEqualTo(withoutTheClaim(java.out()));
-        if (node.status() == 0) {
-            run("diff -r '" + directory + "/out' '" + directory + "/of-node'");
-        }
-    }
-
-    /** Only the Java verifier describes the content of a claim. */
-    private static String withoutTheClaim(String out) {
-        return out.replaceAll("(?m)^receipt .*(as of block \\d+ \\S+\\)).*", "$1");
     }
 
     @Test

@@ -14,11 +14,11 @@ import java.util.Random;
 /** Random changes of bytes and of Protobuf messages. A method that changes a builder returns what it changed. */
 final class WireMutator {
     private final Random random;
-    private final JsonMutator values;
+    private final ValueMutator values;
 
     WireMutator(Random random) {
         this.random = random;
-        this.values = new JsonMutator(random);
+        this.values = new ValueMutator(random);
     }
 
     /** Truncates, inserts or removes a byte, or flips a bit. */

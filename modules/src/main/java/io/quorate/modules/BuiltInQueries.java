@@ -13,11 +13,8 @@ import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Opening;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.decisions.Rules;
-import io.quorate.modules.decisions.SignedBallot;
-import io.quorate.modules.decisions.SignedDecisions;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.statements.Request;
 import io.quorate.modules.values.KvModule;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.port.ReadableState;
@@ -52,7 +49,6 @@ public record BuiltInQueries(ReadableState state) {
      * @param result the decided value, if there is one
      * @param closing the block that closed the decision, if one has
      * @param pruned whether the votes were dropped
-     * @param signed what a signed decision has in addition; empty for any other, and after pruning
      */
     public record DecisionView(
             String topic,
@@ -66,25 +62,12 @@ public record BuiltInQueries(ReadableState state) {
             List<Tally> tally,
             Optional<String> result,
             Optional<Decision.Closing> closing,
-            boolean pruned,
-            Optional<SignedView> signed) {
+            boolean pruned) {
         public DecisionView {
             votes = List.copyOf(votes);
             sealedBallots = List.copyOf(sealedBallots);
             electors = List.copyOf(electors);
             tally = List.copyOf(tally);
-        }
-    }
-
-    /**
-     * The request and the ballots of a signed decision.
-     *
-     * @param ballots all votes in ledger order, also the late and withdrawn ones that the decision's tally lacks
-     * @param takesVotes whether electors that have not voted still may
-     */
-    public record SignedView(Request request, List<SignedBallot> ballots, boolean takesVotes) {
-        public SignedView {
-            ballots = List.copyOf(ballots);
         }
     }
 
@@ -187,19 +170,11 @@ public record BuiltInQueries(ReadableState state) {
     }
 
     private DecisionView view(Decision decision, BlockTime now) {
-        Optional<SignedView> signed = SignedDecisions.request(tables(), decision)
-                .map(request -> new SignedView(
-                        request, SignedDecisions.ballots(tables(), decision, now), decision.takesSignedVotes(now)));
-        List<QuorumProto.Ballot> ballots = signed.isPresent() ? List.of() : Decisions.ballots(tables(), decision);
+        List<QuorumProto.Ballot> ballots =  Decisions.ballots(tables(), decision);
         List<SealedBallot> sealed = decision.rules().isSecret()
                 ? ballots.stream().map(SealedBallot::of).toList()
                 : List.of();
-        List<Ballot> votes = signed.isPresent()
-                ? signed.get().ballots().stream()
-                        .filter(SignedBallot::isInTally)
-                        .map(SignedBallot::vote)
-                        .toList()
-                : ballots.stream().flatMap(ballot -> Ballot.of(ballot).stream()).toList();
+        List<Ballot> votes =  ballots.stream().flatMap(ballot -> Ballot.of(ballot).stream()).toList();
         Map<String, Long> weights = new LinkedHashMap<>();
         votes.forEach(vote -> weights.merge(vote.value(), vote.weight(), Math::addExact));
         List<Tally> tally = new ArrayList<>();
@@ -209,16 +184,14 @@ public record BuiltInQueries(ReadableState state) {
                 decision.status(now),
                 decision.rules(),
                 decision.opening(),
-                // The stored count still includes the votes of keys that were stolen since the last recount.
-                signed.isPresent() ? votes.size() : decision.voteCount(),
+                 decision.voteCount(),
                 votes,
                 sealed,
                 Decisions.electors(tables(), decision),
                 tally,
                 decision.result(now),
                 decision.closing(),
-                decision.pruned(),
-                signed);
+                decision.pruned());
     }
 
     private StateReader tables() {

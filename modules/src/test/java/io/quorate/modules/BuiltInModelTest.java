@@ -54,14 +54,8 @@ class BuiltInModelTest {
         others.removeAll(EnumSet.range(FailureCode.NOT_A_VALIDATOR, FailureCode.INVALID_EVIDENCE));
         others.remove(FailureCode.MALFORMED_OPERATION);
         others.remove(FailureCode.WORK_LIMIT_EXCEEDED);
-        // SignedDecisionTest covers what only signed decisions have.
-        others.removeAll(EnumSet.of(
-                FailureCode.TOO_FEW_KEYS,
-                FailureCode.NO_VOTE,
-                FailureCode.ALREADY_WITHDRAWN,
-                FailureCode.INVALID_SIGNATURE));
         assertThat(failures).containsOnlyKeys(others);
-        assertThat(ends).containsOnlyKeys(EnumSet.complementOf(EnumSet.of(Status.CANCELLED)));
+        assertThat(ends).containsOnlyKeys(EnumSet.allOf(Status.class));
     }
 
     private void run(long seed) {

@@ -25,8 +25,6 @@ import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumCalls;
-import io.quorate.modules.statements.Request;
-import io.quorate.modules.statements.VoteStatement;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -73,16 +71,8 @@ class OperationTest {
                 QuorumCalls.open("t", GROUPED),
                 QuorumCalls.commit("alice/i", "t", COMMITMENT),
                 QuorumCalls.reveal("alice/i", "t", "v", NONCE),
-                QuorumCalls.prune("t"),
-                QuorumCalls.open("t", GROUPED, Optional.of(REQUEST)),
-                SignedPoll.signed(VoteStatement.vote(BuiltInTestChain.ID, "t", REQUEST, "alice/i", "approve", "fine")),
-                SignedPoll.signed(VoteStatement.withdrawal(BuiltInTestChain.ID, "t", REQUEST, "alice/i", "")),
-                QuorumCalls.withdraw("alice/i", "t", "left", Optional.empty()),
-                QuorumCalls.cancel("t"));
+                QuorumCalls.prune("t"));
     }
-
-    private static final Request REQUEST =
-            new Request("one\ntwo", "https://example.org", List.of(SignedPoll.APP), Optional.of(new BlockTime(1000)));
 
     private static final DecisionRules LISTED = new DecisionRules(
             new Electorate.Listed(List.of("alice/b", "alice/a")),

@@ -7,7 +7,6 @@ import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.quorum.QuorumCalls;
-import io.quorate.modules.statements.Request;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.Bytes;
 import java.util.List;
@@ -33,20 +32,5 @@ class StateEncodingTest {
         assertThat(Decision.fromBytes(poll.chain.entries().get(BuiltInQueries.decisionKey("anna/grouped")))
                         .result(poll.chain.time()))
                 .contains("yes");
-    }
-
-    @Test
-    void theEntriesOfASignedDecisionStayTheSame() {
-        SignedPoll poll = SignedPoll.ofFour().open();
-        poll.vote(Request.APPROVE, "alice/a", "bob/b");
-        poll.withdraw("alice/a");
-        poll.steal("bob/b");
-
-        GoldenFiles.check(
-                getClass(),
-                "signed-state.txt",
-                GoldenFiles.lines(poll.chain.entries()).stream()
-                        .filter(line -> line.startsWith("quorum/") || line.startsWith("members/keys/0000"))
-                        .toList());
     }
 }

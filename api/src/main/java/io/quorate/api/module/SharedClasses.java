@@ -12,7 +12,7 @@ import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumModule;
-import io.quorate.modules.statements.Request;
+import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -34,7 +34,7 @@ final class SharedClasses {
                     Message.class,
                     ChainModule.class,
                     ChainProto.class,
-                    Request.class,
+                    StatementText.class,
                     Ballot.class,
                     Decisions.class,
                     QuorumModule.class,

@@ -2,7 +2,6 @@ package io.quorate.api.receipt;
 
 import com.google.protobuf.Empty;
 import io.quorate.chain.ChainQueries;
-import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.window.Periods;
@@ -18,7 +17,6 @@ import io.quorate.protocol.types.Receipt;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,9 +34,6 @@ public final class ReceiptEntries implements EntryNames {
     /** A part of a decision: a vote or commitment, by the decision's number, a slash and the instance. */
     public static final String BALLOT = "ballot";
 
-    /** A part of a signed decision: its request, by the decision's number. */
-    public static final String REQUEST = "request";
-
     /** The recently executed transactions. There is one entry of this kind; its name is empty. */
     public static final String EXECUTED = "executed";
 
@@ -50,7 +45,6 @@ public final class ReceiptEntries implements EntryNames {
                 case KEY -> Optional.of(BuiltInQueries.valueKey(name));
                 case ELECTORS -> TableKeys.find(QuorumTables.ELECTORATES, name);
                 case BALLOT -> TableKeys.find(QuorumTables.BALLOTS, name);
-                case REQUEST -> TableKeys.find(QuorumTables.REQUESTS, name);
                 case EXECUTED -> name.isEmpty() ? Optional.of(ChainQueries.executedKey()) : Optional.empty();
                 default -> ofTable(kind.split("/", -1), name);
             };
@@ -69,8 +63,7 @@ public final class ReceiptEntries implements EntryNames {
     }
 
     /**
-     * A decision refers to its request, its electors and its latest ballot, and each ballot to the one before. A signed
-     * ballot also refers to the record of its key, which says whether that key was stolen.
+     * A decision refers to its electors and its latest ballot, and each ballot to the one before.
      */
     @Override
     public List<Reference> references(Reference entry, byte[] value) {
@@ -91,9 +84,6 @@ public final class ReceiptEntries implements EntryNames {
         }
         String number = Long.toUnsignedString(decision.getNumber());
         List<Reference> parts = new ArrayList<>();
-        if (decision.hasRequestHash()) {
-            parts.add(new Reference(REQUEST, number));
-        }
         if (decision.getRules().hasElectorateHash()) {
             parts.add(new Reference(ELECTORS, number));
         }
@@ -103,11 +93,6 @@ public final class ReceiptEntries implements EntryNames {
 
     private static List<Reference> partsOf(String number, QuorumProto.Ballot ballot) {
         List<Reference> parts = new ArrayList<>();
-        if (ballot.hasSigned()) {
-            parts.add(new Reference(
-                    InstanceKey.TABLE.toString(),
-                    HexFormat.of().formatHex(ballot.getKey().toByteArray())));
-        }
         addBallot(parts, number, ballot.getPreviousVoter());
         return parts;
     }

@@ -49,8 +49,7 @@ public final class BuiltInAnswers {
     public record Revoked(
             @Doc("the instance's full name") String instanceId,
 
-            @Doc("the SSH fingerprint of the revoked key, or its address if it is post-quantum")
-            Optional<String> fingerprint,
+            
 
             @Doc("height of the block with the transaction") Height height,
             @Doc("id of the transaction") TransactionId txId) {}
@@ -80,20 +79,12 @@ public final class BuiltInAnswers {
             @Doc("its id") String instanceId,
             @Doc("the address of the key that votes for it") PublicKey publicKey,
 
-            @Doc("that key as a policy names it: the line of an SSH public key, or the address of a post-quantum key")
-            String voterKey,
-
-            @Doc("the SSH fingerprint of that key, or its address if it is post-quantum")
-            String fingerprint,
-
-            @Doc("whether it was registered as an SSH key, which only signs statements and sends no transactions")
-            boolean ssh,
+            
 
             @Doc("the prefixes under which it may write") List<String> prefixes,
             @Doc("whether its key is revoked") boolean revoked,
 
-            @Doc("the block time at which its key was revoked as stolen")
-            Optional<BlockTime> stolenTimeMillis,
+            
 
             @Doc("its vote on the requested decision") Optional<DecisionJson.VoteJson> vote) {}
 
@@ -110,8 +101,7 @@ public final class BuiltInAnswers {
             @Doc("this page of decisions") @Values(max = DecisionJson.PAGE)
             List<ListedDecision> decisions,
 
-            @Doc("the members that have opened more than perOpener of them; list the rest with the prefix MEMBER/")
-            List<String> skippedOpeners,
+            
 
             @Doc("pass it as after to get the next page; omitted on the last")
             Optional<String> next,
@@ -121,29 +111,14 @@ public final class BuiltInAnswers {
     public record ListedDecision(
             DecisionJson.Line line,
 
-            @Doc("how many instances have voted or committed, including late and withdrawn votes")
+            @Doc("how many instances have voted or committed")
             int ballotCount,
 
             @Doc("the member that opened it") String openerMember,
             @Doc("the time of the block that opened it") BlockTime openedTimeMillis,
 
             @Doc("block time of the end of voting, or of reveals")
-            Optional<BlockTime> deadlineMillis,
-
-            @Doc("whether it is a signed decision") boolean signed,
-
-            @Doc("the first line of its request's description")
-            Optional<String> title,
-
-            @Doc("with the filter waitingFor, the instance whose vote it lacks")
-            Optional<String> waitingFor) {}
-
-    public record Statement(
-            @Doc("the text to sign, with its last line feed")
-            String statement,
-
-            @Doc("the namespace of its SSH signature") String namespace,
-            @Doc(AsOf.DOC) AsOf asOf) {}
+            Optional<BlockTime> deadlineMillis) {}
 
     public record Totals(
             @Doc("the chain's name") String chain,

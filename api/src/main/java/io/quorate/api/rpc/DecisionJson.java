@@ -29,10 +29,7 @@ public record DecisionJson(
         Optional<List<TallyJson>> tally,
 
         @Doc("number of values with votes") Optional<Integer> tallyCount,
-        Ended ended,
-
-        @Doc("the request and the signed votes of a signed decision, unless it is pruned")
-        Optional<SignedJson> signed) {
+        Ended ended) {
     /** Maximum number of votes, commitments or electors in one response. */
     public static final int PAGE = 100;
 
@@ -48,8 +45,7 @@ public record DecisionJson(
                 DecisionPage.of(decision, offset, limit),
                 Optional.of(DecisionPage.tally(decision)),
                 Optional.of(decision.tally().size()),
-                Ended.of(decision.result(), decision.closing(), decision.pruned()),
-                decision.signed().map(SignedJson::of));
+                Ended.of(decision.result(), decision.closing(), decision.pruned()));
     }
 
     /** Converts a decision with all its votes. The result may exceed a page, so it is no answer to a call. */
@@ -59,7 +55,7 @@ public record DecisionJson(
         while (all.nextOffset().isPresent()) {
             all = all.followedBy(DecisionPage.of(decision, all.nextOffset().orElseThrow(), PAGE));
         }
-        return new DecisionJson(first.opened, all, first.tally, first.tallyCount, first.ended, first.signed);
+        return new DecisionJson(first.opened, all, first.tally, first.tallyCount, first.ended);
     }
 
     /** The first members of a decision. */

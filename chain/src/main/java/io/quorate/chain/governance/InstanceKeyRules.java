@@ -15,9 +15,7 @@ import io.quorate.chain.proto.MembersProto.RegisterInstance;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.StakingContext;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.ssh.SshPublicKey;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -32,25 +30,6 @@ public final class InstanceKeyRules {
     public static Operation revoke(String instance) {
         MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
         call.getRevokeInstanceBuilder().setName(instance);
-        return Operation.of(Members.MODULE, call.build());
-    }
-
-    /**
-     * The call that revokes a key of an instance as stolen, which withdraws its signed votes.
-     *
-     * @param named the key or its address; it may be empty only if the instance has never had another key
-     */
-    public static Operation revokeAsStolen(String instance, Optional<PublicKey> named) {
-        MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
-        call.getRevokeInstanceBuilder().setName(instance).setStolen(true);
-        named.ifPresent(key -> call.getRevokeInstanceBuilder().setKey(Members.bytes(key.address())));
-        return Operation.of(Members.MODULE, call.build());
-    }
-
-    /** The call that registers an instance with an SSH key, or replaces its key by one. */
-    public static Operation register(String instance, SshPublicKey key) {
-        MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
-        call.getRegisterInstanceBuilder().setName(instance).setSshKey(ByteString.copyFrom(key.toBytes()));
         return Operation.of(Members.MODULE, call.build());
     }
 
@@ -95,7 +74,7 @@ public final class InstanceKeyRules {
                         : call.getRevokeInstance().getName());
         BiConsumer<StakingContext, Member> change = call.hasRegisterInstance()
                 ? registration(call.getRegisterInstance())
-                : revocation(call.getRevokeInstance());
+                : revocation(name);
         return context -> {
             Member member = Governance.operatorsMember(context);
             if (!context.sender().owns(name)) {
@@ -107,9 +86,6 @@ public final class InstanceKeyRules {
     }
 
     private static BiConsumer<StakingContext, Member> registration(RegisterInstance call) {
-        if (!call.getSshKey().isEmpty()) {
-            return sshRegistration(call);
-        }
         var unused = Members.key(call.getKey());
         requirePrefixes(call.getPrefixesList());
         return (context, member) -> {
@@ -124,31 +100,7 @@ public final class InstanceKeyRules {
         };
     }
 
-    /** An SSH key needs no proof of possession, because it is not reserved and each of its statements names the voter. */
-    private static BiConsumer<StakingContext, Member> sshRegistration(RegisterInstance call) {
-        Governance.require(
-                call.getKey().isEmpty() && call.getProof().isEmpty() && call.getPrefixesCount() == 0,
-                "an SSH key sends no transactions, so it has no other key, no proof and no prefixes");
-        SshPublicKey key = SshPublicKey.decode(call.getSshKey().toByteArray());
-        return (context, member) -> {
-            context.chargeSignatures(1);
-            if (!key.isValid()) {
-                throw MemberFailures.INVALID_SSH_KEY.reject();
-            }
-            context.registry().registerInstance(call.getName(), key);
-        };
-    }
-
-    private static BiConsumer<StakingContext, Member> revocation(MembersProto.RevokeInstance call) {
-        String name = call.getName();
-        if (call.getStolen()) {
-            Optional<PublicKey> named =
-                    call.getKey().isEmpty() ? Optional.empty() : Optional.of(Members.key(call.getKey()));
-            Governance.require(call.getKey().size() <= PublicKey.ADDRESS_BYTES, "a stolen key is named by its address");
-            return (context, member) -> context.registry()
-                    .revokeAsStolen(name, named, context.block().time());
-        }
-        Governance.require(call.getKey().isEmpty(), "only the revocation of a stolen key names the key");
+    private static BiConsumer<StakingContext, Member> revocation(String name) {
         return (context, member) -> {
             Sender key =
                     context.members().instance(name).orElseThrow(() -> MemberFailures.UNKNOWN_INSTANCE.reject(name));

@@ -19,23 +19,9 @@ public final class MemberFailures {
             ALL.add("TOO_MANY_MEMBERS", 0, "a chain has at most {} members, including expelled ones");
     public static final FailureReason KEY_TAKEN =
             ALL.add("KEY_TAKEN", 2, "the key {} belongs, or once belonged, to member {}: generate a new one");
-    public static final FailureReason KEY_STOLEN =
-            ALL.add("KEY_TAKEN", 3, "this SSH key was revoked as stolen: create a new one");
-    public static final FailureReason KEY_OF_OTHER_INSTANCE = ALL.add(
-            "KEY_TAKEN",
-            4,
-            "this SSH key is, or once was, the key of instance {}: each instance of a member needs its own");
     public static final FailureReason UNKNOWN_KEY = ALL.add("UNKNOWN_KEY", 0, "{} is not an active key of member {}");
     public static final FailureReason OWNER_KEY_NOT_REVOCABLE =
             ALL.add("UNKNOWN_KEY", 1, "the owner key cannot be revoked: replace it");
-    public static final FailureReason NOT_KEY_OF_INSTANCE =
-            ALL.add("UNKNOWN_KEY", 2, "{} has never been a key of instance {}");
-    public static final FailureReason ALREADY_STOLEN =
-            ALL.add("UNKNOWN_KEY", 3, "the key {} was revoked as stolen already");
-    public static final FailureReason WHICH_KEY = ALL.add(
-            "UNKNOWN_KEY",
-            4,
-            "instance {} has had several keys: name the stolen one (quorate instance revoke --stolen-key)");
     public static final FailureReason UNKNOWN_INSTANCE =
             ALL.add("UNKNOWN_INSTANCE", 0, "instance {} has no active key");
     public static final FailureReason TOO_MANY_KEYS =
@@ -44,8 +30,6 @@ public final class MemberFailures {
             "TOO_MANY_KEYS",
             1,
             "the member has added {} keys of this kind, the limit until a proposal replaces its owner key");
-    public static final FailureReason INVALID_SSH_KEY =
-            ALL.add("INVALID_KEY", 2, "the SSH key is not a valid point of its curve: create a new one");
     public static final FailureReason INVALID_PROOF =
             ALL.add("INVALID_PROOF", 2, "the key {} or its proof of possession is invalid");
 

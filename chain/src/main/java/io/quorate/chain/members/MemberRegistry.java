@@ -1,10 +1,8 @@
 package io.quorate.chain.members;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.UInt32Value;
 import io.quorate.chain.module.Encoding;
-import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.proto.MembersProto.FileKey;
 import io.quorate.chain.proto.MembersProto.Instance;
@@ -16,12 +14,9 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.store.TableStore;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -42,8 +37,6 @@ public final class MemberRegistry {
 
     /** The prefix of the names of the events of this class. Each has the field {@code member}. */
     public static final String EVENTS = Members.MODULE + ".";
-
-    private static final int ED25519_BYTES = 32;
 
     private final TableStore tables;
     private final Members members;
@@ -107,88 +100,12 @@ public final class MemberRegistry {
 
     /** Registers an instance, or replaces its key. */
     public void registerInstance(String instance, PublicKey key, List<String> prefixes) {
-        if (key.length() == ED25519_BYTES) {
-            String member = Names.member(instance).orElseThrow();
-            requireUnusedBy(member, InstanceKey.addressOf(member, SshPublicKey.ofEd25519(key)));
-        }
-        registerInstance(instance, key.address(), Key.newBuilder().addAllPrefixes(prefixes));
-    }
-
-    /**
-     * Registers an instance with an SSH key, or replaces its key by one. A key that the same instance had before may return,
-     * unless it was stolen: people keep their SSH keys, and policies name them.
-     */
-    public void registerInstance(String instance, SshPublicKey key) {
-        String member = Names.member(instance).orElseThrow();
-        requireUnusedBy(member, key.point());
-        PublicKey address = InstanceKey.addressOf(member, key);
-        Optional<Key> known = tables.get(Members.KEYS, address.toHex());
-        if (known.isPresent()) {
-            if (known.get().hasStolenTime()) {
-                throw MemberFailures.KEY_STOLEN.reject();
-            }
-            if (!known.get().getInstance().equals(instance)) {
-                throw MemberFailures.KEY_OF_OTHER_INSTANCE.reject(known.get().getInstance());
-            }
-            members.instance(instance).ifPresent(this::revoke);
-            tables.delete(Members.KEYS, address.toHex());
-        }
-        registerInstance(instance, address, Key.newBuilder().setSshKey(ByteString.copyFrom(key.toBytes())));
-    }
-
-    /**
-     * One of our own Ed25519 keys and the SSH key with the same point sign the same statements. A member has only one of
-     * them, or revoking it as stolen would leave the other.
-     */
-    private void requireUnusedBy(String member, PublicKey twin) {
-        if (tables.getOrDefault(Members.KEYS, twin.toHex()).getMember().equals(member)) {
-            throw MemberFailures.KEY_TAKEN.reject(twin, member);
-        }
-    }
-
-    private void registerInstance(String instance, PublicKey address, Key.Builder key) {
+        
         members.instance(instance).ifPresent(this::revoke);
         Member.Builder member = members.require(Names.member(instance).orElseThrow()).toBuilder();
         countActive(member.getInstanceKeysBuilder(), MAX_INSTANCE_KEYS);
-        insert(store(member), address, key.addRoles(Role.INSTANCE).setInstance(instance));
-        boolean replaced = tables.get(Members.INSTANCES, instance)
-                .filter(before -> before.getReplaced() || !before.getKey().equals(Members.bytes(address)))
-                .isPresent();
-        tables.put(
-                Members.INSTANCES,
-                instance,
-                Instance.newBuilder()
-                        .setKey(Members.bytes(address))
-                        .setReplaced(replaced)
-                        .build());
-    }
-
-    /**
-     * Records that a key of an instance was stolen, and revokes it if it is still active. A theft is often noticed only
-     * after the key has been replaced.
-     *
-     * @param named the key's address; it may be empty only if the instance has never had another key
-     */
-    public void revokeAsStolen(String instance, Optional<PublicKey> named, BlockTime time) {
-        Instance latest = tables.get(Members.INSTANCES, instance)
-                .orElseThrow(() -> MemberFailures.UNKNOWN_INSTANCE.reject(instance));
-        if (named.isEmpty() && latest.getReplaced()) {
-            // Whoever notices a theft often replaces the key first, and would then mark the new one.
-            throw MemberFailures.WHICH_KEY.reject(instance);
-        }
-        PublicKey address = named.orElseGet(() -> Members.key(latest.getKey()));
-        Key key = tables.get(Members.KEYS, address.toHex())
-                .filter(found -> found.getInstance().equals(instance))
-                .orElseThrow(() -> MemberFailures.NOT_KEY_OF_INSTANCE.reject(address, instance));
-        if (key.hasStolenTime()) {
-            throw MemberFailures.ALREADY_STOLEN.reject(address);
-        }
-        members.sender(address).active().ifPresent(this::revoke);
-        tables.put(
-                Members.KEYS,
-                address.toHex(),
-                key.toBuilder().setRevoked(true).setStolenTime(time.millis()).build());
-        emit("key.stolen", address, key);
+        insert(store(member), key.address(), Key.newBuilder().addRoles(Role.INSTANCE).setInstance(instance).addAllPrefixes(prefixes));
+tables.put(Members.INSTANCES, instance, Instance.newBuilder().setKey(Members.bytes(key.address())).build());
     }
 
     /** Counts a new owner or consensus key that the member chose itself. */

@@ -3,7 +3,6 @@ package io.quorate.chain.members;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.UInt32Value;
-import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.proto.MembersProto;
@@ -28,7 +27,7 @@ public final class Members {
     public static final int MAX_MEMBERS = 1_024;
 
     public static final Table<Member> MEMBERS = Table.sorted(MODULE, "members", Member.getDefaultInstance());
-    public static final Table<Key> KEYS = InstanceKey.TABLE;
+    public static final Table<Key> KEYS = Table.of(MODULE, "keys", Key.getDefaultInstance());
     public static final Table<Instance> INSTANCES = Table.sorted(MODULE, "instances", Instance.getDefaultInstance());
 
     /** The number of members, with the empty key. */

@@ -5,10 +5,8 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.cli.options.ReceiptTrust;
-import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.client.Approval;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.Statement;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -25,50 +23,6 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
             return;
         }
         show(outcome);
-        if (outcome instanceof Outcome.Proven proven
-                && ReceiptTrust.decision(proven).isPresent()) {
-            terminal.print(
-                    "note: this is no approval: the opener chose the rules, and no voter's signature was checked; use --policy");
-        }
-    }
-
-    /** The verdict comes first. The validators' word comes last, as the verdict does not rest on it alone. */
-    void print(Approval approval, ApprovalText text) {
-        ObjectNode members = Json.object().put("approved", approval instanceof Approval.Approved);
-        String verdict;
-        Outcome outcome;
-        if (approval instanceof Approval.Approved approved) {
-            verdict = "APPROVED: " + text.reason(approved);
-            outcome = approved.proof();
-        } else if (approval instanceof Approval.NotMet unmet) {
-            verdict = "NOT APPROVED at check " + unmet.demand().id() + ": " + text.reason(unmet);
-            outcome = unmet.proof();
-            members.put("check", unmet.demand().id())
-                    .put("reason", unmet.reason())
-                    .put("pending", unmet.pending());
-        } else {
-            verdict = "NOT APPROVED: the receipt proves nothing";
-            outcome = ((Approval.Unproven) approval).refusal();
-        }
-        if (json) {
-            terminal.print(members.<ObjectNode>set("votes", ApprovalText.votes(approval))
-                    .setAll(described(outcome))
-                    .toPrettyString());
-            return;
-        }
-        terminal.show(verdict);
-        text.printDetails(approval);
-        if (outcome instanceof Outcome.Proven proven) {
-            terminal.print("receipt    " + Statement.of(proven, schemas));
-            if (approval instanceof Approval.Approved
-                    && text.expected().maxAge().isEmpty()) {
-                terminal.print(
-                        "note: the receipt cannot show a withdrawal after its block; limit its age with --max-age");
-            }
-            printAssumptions(proven);
-        } else {
-            show(outcome);
-        }
     }
 
     private void show(Outcome outcome) {

@@ -5,19 +5,19 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** {@code quorate decision}: opens, lists, shows and cancels decisions, and votes in secret ballots. */
+/** {@code quorate decision}: opens, lists and shows decisions, and votes in secret ballots. */
 @Command(
         name = "decision",
-        header = "Open, list, show or cancel decisions, or vote in a secret ballot.",
+        header = "Open, list or show decisions, or vote in a secret ballot.",
         synopsisSubcommandLabel = "COMMAND",
-        description = "%nTo vote in an open ballot, use quorate vote. To ask for signed approvals, use quorate request."
+        description = "%nTo vote in an open ballot, use quorate vote."
                 + " To wait for a result, use quorate gate.%n",
         footer = {
             "",
             "Examples:",
             "  quorate decision open budget --instances ann,ben,cleo --until 1h",
             "  quorate decision show budget",
-            "  quorate decision list --waiting"
+            "  quorate decision list --status open"
         })
 public final class DecisionCommand {
     private final Terminal terminal;
@@ -32,7 +32,6 @@ public final class DecisionCommand {
                 .addSubcommand("open", new CommandLine(new OpenCommand(terminal)))
                 .addSubcommand("list", new CommandLine(new ListDecisionsCommand(terminal)))
                 .addSubcommand("show", new CommandLine(new ShowDecisionCommand(terminal)))
-                .addSubcommand("cancel", new CommandLine(new CancelCommand(terminal)))
                 .addSubcommand("commit", new CommandLine(new CommitCommand(terminal)))
                 .addSubcommand("reveal", new CommandLine(new RevealCommand(terminal)));
     }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -19,22 +18,15 @@ final class DecisionFeed {
     private final RpcClient client;
     private final ObjectNode filters;
 
-    /** Whether an old decision can begin to match, or is listed before newer ones, so that a poll must read all pages. */
+    /** Whether an old decision can begin to match, so that a poll must read all pages. */
     private final boolean readsAll;
 
-    private Set<Row> seen = Set.of();
-    private List<String> skippedOpeners = List.of();
-
-    private record Row(String topic, Optional<String> waitingFor) {
-        static Row of(ListedDecision decision) {
-            return new Row(decision.line().topic(), decision.waitingFor());
-        }
-    }
+    private Set<String> seen = Set.of();
 
     DecisionFeed(RpcClient client, ObjectNode filters) {
         this.client = client;
         this.filters = filters;
-        this.readsAll = filters.has("waitingFor") || filters.has("status");
+        this.readsAll =  filters.has("status");
     }
 
     /** The first matches in the node's order. There may be more than asked for, because pages are read whole. */
@@ -61,30 +53,22 @@ final class DecisionFeed {
         return added;
     }
 
-    /** The members of whose waiting requests the last successful call has read only some. */
-    List<String> skippedOpeners() {
-        return skippedOpeners;
-    }
-
     private boolean isNew(ListedDecision decision) {
-        return !seen.contains(Row.of(decision));
+        return !seen.contains(decision.line().topic());
     }
 
     private void remember(List<ListedDecision> found) {
-        seen = found.stream().map(Row::of).collect(Collectors.toSet());
+        seen = found.stream().map(decision -> decision.line().topic()).collect(Collectors.toSet());
     }
 
     private List<ListedDecision> read(Predicate<List<ListedDecision>> isEnough)
             throws RpcErrorException, IOException, InterruptedException {
         List<ListedDecision> found = new ArrayList<>();
-        List<String> skipped = new ArrayList<>();
         ObjectNode parameters = filters.deepCopy();
         while (true) {
             DecisionList page = client.tryCall("system.quorum.list", parameters, DecisionList.class);
             found.addAll(page.decisions());
-            skipped.addAll(page.skippedOpeners());
             if (page.next().isEmpty() || isEnough.test(found)) {
-                skippedOpeners = skipped;
                 return found;
             }
             parameters.put("after", page.next().get());

@@ -4,30 +4,24 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.Changed;
-import io.quorate.api.rpc.RequestJson;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.quorum.QuorumCalls;
-import io.quorate.modules.statements.Request;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * A decision to open, signed either with the caller's key or by the node. Its names must be complete.
- *
- * @param request what to approve, which makes the decision a signed one
- */
-public record DecisionOpening(String decision, DecisionRules rules, Optional<Request> request) {
+/** A decision to open, signed either with the caller's key or by the node. Its names must be complete. */
+record DecisionOpening(String decision, DecisionRules rules) {
     /**
      * Checks the format before anything is sent.
      *
      * @throws IllegalArgumentException if the call would be malformed
      */
-    public DecisionOpening {
-        var unused = QuorumCalls.open(decision, rules, request);
+    DecisionOpening {
+        var unused = QuorumCalls.open(decision, rules);
     }
 
     /**
@@ -35,9 +29,9 @@ public record DecisionOpening(String decision, DecisionRules rules, Optional<Req
      *
      * @param local the client with the caller's key; if it is empty, the node's operator key signs
      */
-    public Changed send(RpcClient client, Optional<SigningClient> local) throws InterruptedException {
+    Changed send(RpcClient client, Optional<SigningClient> local) throws InterruptedException {
         if (local.isPresent()) {
-            return local.get().answer(decision, local.get().perform(QuorumCalls.open(decision, rules, request)));
+            return local.get().answer(decision, local.get().perform(QuorumCalls.open(decision, rules)));
         }
         return client.call("system.quorum.open", parameters(), Changed.class);
     }
@@ -56,7 +50,6 @@ public record DecisionOpening(String decision, DecisionRules rules, Optional<Req
         } else {
             rules.ballot().end().ifPresent(deadline -> parameters.put("deadlineMillis", deadline.millis()));
         }
-        request.ifPresent(given -> parameters.set("request", Json.of(RequestJson.of(given))));
         return parameters;
     }
 

@@ -9,7 +9,6 @@ import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
 import io.quorate.client.AccessException;
-import io.quorate.client.Approval;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.modules.decisions.Decision;
@@ -19,22 +18,18 @@ import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Asks a node for a decision. With a verifier it reads nothing but receipts, so all that it returns is proven.
  *
  * @param needsReceipt whether the end of the decision needs a receipt
  * @param verifier checks the receipt; without one the node is trusted
- * @param pending why to go on waiting after a verified receipt of the decision, or empty to end the wait; without it, the
- *     wait ends when the decision is closed
  */
 record DecisionProbe(
         RpcClient client,
         String topic,
         boolean needsReceipt,
-        Optional<ReceiptTrust> verifier,
-        Optional<Function<Receipt, Optional<Approval.NotMet>>> pending)
+        Optional<ReceiptTrust> verifier)
         implements DecisionWait.Poller {
     private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node's receipt is for an older state";
@@ -44,10 +39,6 @@ record DecisionProbe(
 
     /** Upper bound on the JSON length of a decision's votes. */
     private static final long MAX_CHARACTERS = 64 << 20;
-
-    DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier) {
-        this(client, topic, needsReceipt, verifier, Optional.empty());
-    }
 
     @Override
     public DecisionWait.PollResult poll() throws InterruptedException {
@@ -97,8 +88,7 @@ record DecisionProbe(
                     decision.page().followedBy(next.page()),
                     decision.tally(),
                     decision.tallyCount(),
-                    decision.ended(),
-                    decision.signed());
+                    decision.ended());
         }
         return decision;
     }
@@ -134,13 +124,9 @@ record DecisionProbe(
         if (decision.isEmpty()) {
             return new DecisionWait.Waiting(decision, unopened());
         }
-        Optional<String> reason = pending.isPresent()
-                ? pending.get().apply(receipt).map(Approval.NotMet::reason)
-                : Optional.of(progress(decision.get()))
-                        .filter(unused -> !decision.get().opened().status().isClosed());
-        return reason.isPresent()
-                ? new DecisionWait.Waiting(decision, reason.get())
-                : new DecisionWait.Closed(decision.get(), Optional.of(receipt));
+        return decision.get().opened().status().isClosed()
+? new DecisionWait.Closed(decision.get(), Optional.of(receipt))
+: new DecisionWait.Waiting(decision, progress(decision.get()));
     }
 
     /** Adds a receipt, unverified, to what the node reported. */

@@ -2,11 +2,9 @@ package io.quorate.cli.decisions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.BuiltInAnswers.ListedDecision;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.text.Quoted;
-import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
@@ -18,11 +16,9 @@ import io.quorate.node.config.OperatorException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,47 +28,26 @@ import picocli.CommandLine.Option;
 /** {@code quorate decision list}. */
 @Command(
         name = "list",
-        header = "List decisions, such as the requests that wait for your vote.",
-        description = "%nThe latest decisions come first; waiting ones are listed by their opener, the oldest first."
-                + " The list is the node's word.%n",
+        header = "List decisions.",
+        description = "%nThe latest decisions come first. The list is the node's word.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
-            "  quorate decision list --waiting",
-            "  quorate decision list --waiting-for acme --follow",
-            "  quorate decision list --signed --status decided --prefix acme/release-"
+            "  quorate decision list --status open --follow",
+"  quorate decision list --status decided --prefix acme/"
         })
 final class ListDecisionsCommand implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final String METHOD = "system.quorum.list";
 
     private final Terminal terminal;
-    private final Set<String> reportedOpeners = new HashSet<>();
-
-    @Option(
-            names = "--waiting",
-            description = "Only open requests that lack a vote of your instance. Without --instance: of any instance of"
-                    + " the node's member.")
-    private boolean waiting;
-
-    @Option(names = "--instance", paramLabel = "INSTANCE", description = "Your instance, for --waiting.")
-    private Optional<String> instance = Optional.empty();
-
-    @Option(
-            names = "--waiting-for",
-            paramLabel = "MEMBER[/NAME]",
-            description = "Only open requests that lack a vote of this instance, or of any instance of this member.")
-    private Optional<String> waitingFor = Optional.empty();
 
     @Option(
             names = "--status",
             paramLabel = "STATUS",
             description = "Only decisions with this status: ${COMPLETION-CANDIDATES}.")
     private Decision.@Nullable Status status;
-
-    @Option(names = "--signed", description = "Only signed decisions, which quorate request opens.")
-    private boolean signed;
 
     @Option(
             names = "--prefix",
@@ -85,7 +60,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "50",
             description =
-                    "List at most N decisions; of waiting ones, about N for each member that opened them. Default: ${DEFAULT-VALUE}.")
+                    "List at most N decisions. Default: ${DEFAULT-VALUE}.")
     private int limit;
 
     @Option(
@@ -108,21 +83,15 @@ final class ListDecisionsCommand implements Callable<Integer> {
         if (limit < 1) {
             throw OperatorException.usage("--limit " + limit + ": must be positive");
         }
-        if (waiting && waitingFor.isPresent()) {
-            throw OperatorException.usage("--waiting and --waiting-for are mutually exclusive");
-        }
         RpcClient client = node.client();
-        DecisionFeed feed = new DecisionFeed(client, filters(client));
-        // A limit on the whole list of waiting requests would let one member's flood hide those of the others.
-        long most = isForWaiting() ? Integer.MAX_VALUE : limit;
+        DecisionFeed feed = new DecisionFeed(client, filters());
         List<ListedDecision> found =
-                client.typed(METHOD, unused -> follow ? feed.begin(most + 1) : feed.first(most + 1));
-        found.stream().limit(most).forEach(this::print);
-        reportSkipped(feed);
-        if (found.size() > most) {
+                client.typed(METHOD, unused -> follow ? feed.begin(limit + 1L) : feed.first(limit + 1L));
+        found.stream().limit(limit).forEach(this::print);
+        if (found.size() > limit) {
             terminal.err().println("more decisions match: raise --limit");
         } else if (found.isEmpty()) {
-            terminal.err().println(isForWaiting() ? "no request is waiting" : "no decision matches");
+            terminal.err().println( "no decision matches");
         }
         if (follow) {
             follow(feed, client);
@@ -130,47 +99,13 @@ final class ListDecisionsCommand implements Callable<Integer> {
         return 0;
     }
 
-    private boolean isForWaiting() {
-        return waiting || waitingFor.isPresent();
-    }
-
-    private void reportSkipped(DecisionFeed feed) {
-        feed.skippedOpeners().stream()
-                .filter(reportedOpeners::add)
-                .forEach(opener ->
-                        terminal.messages().show("more requests of member " + opener + " are waiting: raise --limit"));
-    }
-
-    private ObjectNode filters(RpcClient client) throws InterruptedException {
+    private ObjectNode filters() {
         ObjectNode filters = Json.object();
-        waitingFor.ifPresent(voter -> filters.put("waitingFor", voter));
-        if (waiting) {
-            filters.put("waitingFor", caller(client));
-        }
-        if (isForWaiting()) {
-            filters.put("perOpener", limit);
-        }
         if (status != null) {
             filters.put("status", status.name());
         }
-        if (signed) {
-            filters.put("signed", true);
-        }
         prefix.ifPresent(text -> filters.put("prefix", text));
         return filters;
-    }
-
-    private String caller(RpcClient client) throws InterruptedException {
-        if (instance.isPresent()) {
-            // An instance that does not exist would never have anything waiting, so a misspelt name must fail.
-            BuiltInAnswers.State state = client.call(
-                    "system.get_state", Json.object().put("instanceId", instance.get()), BuiltInAnswers.State.class);
-            return RpcClient.required(state.instance()).instanceId();
-        }
-        return CallerNamespace.ofNode(client)
-                .member()
-                .orElseThrow(
-                        () -> OperatorException.usage("this node belongs to no member: pass --instance MEMBER/NAME"));
     }
 
     /** Returns only once nobody reads the output. */
@@ -181,7 +116,6 @@ final class ListDecisionsCommand implements Callable<Integer> {
             String problem = "";
             try {
                 feed.poll().forEach(this::print);
-                reportSkipped(feed);
             } catch (RpcErrorException e) {
                 problem = RpcClient.describe(e);
             } catch (IOException e) {
@@ -206,16 +140,14 @@ final class ListDecisionsCommand implements Callable<Integer> {
         List<String> details = new ArrayList<>();
         line.result().ifPresent(result -> details.add("result " + Quoted.of(result)));
         details.add(decision.ballotCount() + " of " + line.totalInstances() + " voted");
-        decision.waitingFor().ifPresent(voter -> details.add("waits for " + voter));
         if (!line.status().isClosed()) {
             decision.deadlineMillis().ifPresent(end -> details.add("until " + DecisionText.seconds(end)));
         }
         terminal.show(String.format(
                 Locale.ROOT,
-                "%-30s %-12s %s%s",
+                "%-30s %-12s %s",
                 Quoted.of(line.topic()),
                 line.status(),
-                String.join(", ", details),
-                decision.title().map(title -> "  " + Quoted.of(title)).orElse("")));
+                String.join(", ", details)));
     }
 }

@@ -7,7 +7,6 @@ import io.quorate.api.rpc.BuiltInAnswers.Registered;
 import io.quorate.chain.proto.GovernanceProto.NewKey;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.options.KeyProofFile;
-import io.quorate.cli.options.SshKeyFiles;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
@@ -15,7 +14,6 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.node.config.OperatorException;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -31,7 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "register",
         header = "Register an instance, so that it can vote.",
         description =
-                "%nThe node generates and stores a key for the instance. Use --ssh-key or --key-file to register another key"
+                "%nThe node generates and stores a key for the instance. Use --key-file or --proof to register another key"
                         + " instead. The node's operator key signs the registration.%n",
         sortOptions = false,
         footer = {
@@ -39,7 +37,6 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  quorate instance register sensor-1",
             "  quorate instance register ci --key-file keystore/ci.json --prefix release- --chain genesis.json",
-            "  quorate instance register ben --ssh-key ben.pub",
             "  quorate instance register ann --proof ann-proof.json",
             "  quorate instance register sensor-1 --new-key"
         })
@@ -67,15 +64,6 @@ final class RegisterCommand extends ClientCommand<Registered> {
             description = "Register an external key, proven by quorate member prove-key --role instance.")
     private Optional<Path> proofFile = Optional.empty();
 
-    @Option(
-            names = "--ssh-key",
-            paramLabel = "FILE.pub",
-            description =
-                    "Register a person's SSH public key, for quorate approve: Ed25519 or ECDSA P-256, also on a security key.")
-    private Optional<Path> sshKeyFile = Optional.empty();
-
-    private Optional<SshPublicKey> sshKey = Optional.empty();
-
     @Mixin
     private final SigningOptions signing = new SigningOptions();
 
@@ -93,13 +81,6 @@ final class RegisterCommand extends ClientCommand<Registered> {
             parameters.put("newKey", true);
         }
         Optional<SigningClient> local = signing.client(client, terminal);
-        if (sshKeyFile.isPresent()) {
-            if (local.isPresent() || proofFile.isPresent() || !prefixes.isEmpty()) {
-                throw OperatorException.usage("--ssh-key cannot be combined with --key-file, --proof or --prefix");
-            }
-            sshKey = Optional.of(SshKeyFiles.read("--ssh-key", sshKeyFile.get()));
-            parameters.put("sshKey", sshKey.orElseThrow().toString());
-        }
         if (proofFile.isPresent()) {
             if (local.isPresent()) {
                 throw OperatorException.usage("--proof and --key-file are mutually exclusive");
@@ -146,7 +127,6 @@ final class RegisterCommand extends ClientCommand<Registered> {
     protected void show(Registered answer, Terminal terminal) {
         terminal.show("registered " + answer.instanceId()
                 + answer.height().map(height -> " in block " + height).orElse(" earlier") + ", key "
-                + sshKey.map(SshPublicKey::fingerprint)
-                        .orElseGet(() -> answer.publicKey().toString()));
+                + answer.publicKey());
     }
 }

@@ -2,10 +2,7 @@ package io.quorate.cli.decisions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.BuiltInAnswers.Voted;
-import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
@@ -13,13 +10,10 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
-import io.quorate.client.QuorateClient;
-import io.quorate.client.RpcErrorException;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumModule;
 import io.quorate.node.config.OperatorException;
-import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +26,7 @@ import picocli.CommandLine.Option;
         description = "%nThe first vote opens the decision, if the instance may write its topic. An instance name"
                 + " without a slash is completed with your member's name. The node signs with the key it"
                 + " generated for the instance;"
-                + " use --key-file to sign locally. To vote on a request, use quorate approve or quorate reject.%n",
+                + " use --key-file to sign locally.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate vote --instance sensor-1 --decision upgrade-7 --value yes"})
 public final class VoteCommand extends ClientCommand<Voted> {
@@ -78,36 +72,12 @@ public final class VoteCommand extends ClientCommand<Voted> {
                 .put("decision", decision)
                 .put("value", value);
         total.ifPresent(number -> parameters.put("totalInstances", number));
-        Voted result = client.typed("system.quorum.vote", node -> {
-            try {
-                return node.call("system.quorum.vote", parameters, Voted.class);
-            } catch (RpcErrorException e) {
-                // The node advises to sign the transaction locally, which a signed decision would refuse too.
-                if (e.code() == ErrorCode.NO_INSTANCE_KEY.number() && isSigned(node)) {
-                    throw OperatorException.failure(
-                            Quoted.of(decision)
-                                    + " takes only signed statements: vote with quorate approve or quorate reject",
-                            e);
-                }
-                throw e;
-            }
-        });
+        Voted result = client.call("system.quorum.vote", parameters, Voted.class);
         if (!result.voted()) {
             throw OperatorException.failure(
                     "the vote was not cast: " + result.reason().orElse("no reason given"));
         }
         return result;
-    }
-
-    private boolean isSigned(QuorateClient node) throws InterruptedException {
-        try {
-            return node.call("system.get_state", Json.object().put("decision", decision), BuiltInAnswers.State.class)
-                    .decision()
-                    .flatMap(DecisionJson::signed)
-                    .isPresent();
-        } catch (RpcErrorException | IOException e) {
-            return false;
-        }
     }
 
     /** The result in the format of {@code system.quorum.vote}. */

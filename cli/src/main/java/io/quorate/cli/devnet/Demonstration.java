@@ -6,32 +6,28 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
-import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
-import io.quorate.protocol.types.Genesis;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The devnet's demonstration, of which each step is printed: three instances vote on an example decision through three
- * validators, and then approvers sign a release.
+ * validators.
  */
 final class Demonstration {
     private static final int INSTANCES = 3;
     private static final String RESULT = "blue";
 
     private final Terminal terminal;
-    private final Genesis genesis;
     private final List<DemoNode> nodes;
     private final String run = Long.toString(System.currentTimeMillis() / 1000, 36);
     private final String topic = "demo-" + run;
 
-    Demonstration(Terminal terminal, Genesis genesis, List<ValidatorProcess> validators) {
+    Demonstration(Terminal terminal,  List<ValidatorProcess> validators) {
         this.terminal = terminal;
-        this.genesis = genesis;
         this.nodes = validators.stream()
                 .map(validator -> new DemoNode(validator, terminal))
                 .toList();
@@ -54,18 +50,13 @@ final class Demonstration {
         }
         terminal.print("Final on all " + nodes.size()
                 + ": the decision can no longer change, and every validator can prove it.");
-        terminal.print("");
-        new ApprovalDemonstration(terminal, genesis, List.of(at(0), at(1), at(2)), releaseTopic()).run();
+        
     }
 
-    /** The command that shows the approval while the validators run. */
+    /** The command that shows the decision while the validators run. */
     String showCommand() {
-        return "quorate decision show " + releaseTopic() + " --rpc "
+        return "quorate decision show " + topic + " --rpc "
                 + at(nodes.size() - 1).process().rpcUrl();
-    }
-
-    private String releaseTopic() {
-        return Names.of(at(0).name(), "release-" + run);
     }
 
     private DemoNode at(int index) {

@@ -9,7 +9,6 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
-import io.quorate.protocol.types.Genesis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Option;
         header = "Run several validators on this machine, with a demonstration.",
         description = {
             "",
-            "Each validator runs in its own process. After an example decision and a signed approval, a live view runs until"
+            "Each validator runs in its own process. After an example decision , a live view runs until"
                     + " Ctrl-C stops all validators.",
             ""
         },
@@ -86,8 +85,8 @@ public final class DevnetCommand implements Callable<Integer> {
         Thread stopper = new Thread(devnet::close, "devnet-stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         try (devnet) {
-            Genesis genesis = devnet.start(validators);
-            Demonstration demonstration = new Demonstration(terminal, genesis, devnet.validators());
+            devnet.start(validators);
+            Demonstration demonstration = new Demonstration(terminal, devnet.validators());
             demonstration.run();
             if (!exitAfterDemo) {
                 terminal.print("Inspect it with: " + demonstration.showCommand());

@@ -2,7 +2,6 @@ package io.quorate.cli.terminal;
 
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.DecisionJson.RulesJson;
-import io.quorate.api.rpc.RequestJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
@@ -12,23 +11,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** Prints a decision as text: rules, votes, tally and result. */
 public final class DecisionText {
     private DecisionText() {}
 
     public static void print(DecisionJson decision, Terminal terminal) {
-        print(decision, subject -> "", terminal);
-    }
-
-    /** Prints a decision, with a remark below each subject of its request for which the function returns one. */
-    public static void print(
-            DecisionJson decision, Function<RequestJson.SubjectJson, String> remarks, Terminal terminal) {
-        if (decision.signed().isPresent()) {
-            new SignedDecisionText(decision, decision.signed().get(), terminal).print(remarks);
-            return;
-        }
+        
         RulesJson rules = decision.opened().rules();
         line(terminal, "decision", Quoted.of(decision.opened().topic()));
         line(terminal, "status", status(decision));
@@ -99,7 +88,7 @@ public final class DecisionText {
         }
     }
 
-    static void line(Terminal terminal, String name, String text) {
+    private static void line(Terminal terminal, String name, String text) {
         terminal.show(String.format(Locale.ROOT, "%-10s %s", name, text));
     }
 
@@ -114,7 +103,7 @@ public final class DecisionText {
                 : status;
     }
 
-    static String electorate(DecisionJson decision, RulesJson rules) {
+    private static String electorate(DecisionJson decision, RulesJson rules) {
         int total = rules.totalInstances();
         if (rules.electorate().equals("open")) {
             return "the first " + total + " instances";
@@ -141,7 +130,7 @@ public final class DecisionText {
         return groups.isEmpty() ? "" : ": (" + String.join("), (", groups.values()) + ")";
     }
 
-    static String quorum(RulesJson rules) {
+    private static String quorum(RulesJson rules) {
         long required = rules.required();
         if (rules.groups().isPresent()) {
             return "groups: " + required + " of " + rules.groups().orElseThrow() + ", each with "

@@ -25,17 +25,12 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumCalls;
-import io.quorate.modules.statements.Request;
-import io.quorate.modules.statements.VoteSignature;
-import io.quorate.modules.statements.VoteStatement;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -67,8 +62,6 @@ final class OperationAttacks {
     private static final int MAX_OWNER_CHANGES = 100_000;
     private static final ByteString NONCE = ByteString.copyFrom(new byte[Commitment.NONCE_BYTES]);
 
-    private static final Request REQUEST = new Request("", "", List.of(), Optional.empty());
-
     /** An operation that only the last check of its transaction refuses. */
     private static final Operation UNKNOWN_MODULE = Operation.of("unknown", Empty.getDefaultInstance());
 
@@ -89,7 +82,6 @@ final class OperationAttacks {
     void addTo(Attacks attacks) {
         addValues(attacks);
         addDecisions(attacks);
-        addSignedDecisions(attacks);
         addInstances(attacks);
         addOwnerActions(attacks);
         addProposalActions(attacks);
@@ -221,49 +213,6 @@ final class OperationAttacks {
             String topic = newName();
             return List.of(vote(topic), quorum(call -> call.getPruneBuilder().setDecision(topic)));
         });
-    }
-
-    /** The checks of signatures are the costly part, and the chain makes them for a transaction that fails at its end, too. */
-    private void addSignedDecisions(Attacks attacks) {
-        add(attacks.on("quorum.Call.signed_vote"), operator, () -> openAndSign(newName()));
-        add(attacks.on("quorum.VoteSignature.ssh"), operator, () -> {
-            List<Operation> valid = openAndSign(newName());
-            return List.of(valid.get(0), valid.get(1), valid.get(1));
-        });
-        add(attacks.on("quorum.VoteSignature.post_quantum"), operator, () -> {
-            String topic = newName();
-            VoteSignature longest = new VoteSignature.PostQuantum(
-                    PublicKey.of(new byte[PublicKey.MAX_BYTES]), Signature.of(new byte[Signature.MAX_BYTES]));
-            return List.of(openSigned(topic), QuorumCalls.relay(statement(topic, Optional.of("yes")), longest));
-        });
-        add(attacks.on("quorum.Call.withdraw"), operator, () -> {
-            String topic = newName();
-            return Stream.concat(openAndSign(topic).stream(), Stream.of(signed(topic, Optional.empty())))
-                    .toList();
-        });
-        add(attacks.on("quorum.Call.cancel"), operator, () -> {
-            String topic = newName();
-            return List.of(openSigned(topic), QuorumCalls.cancel(topic));
-        });
-    }
-
-    private List<Operation> openAndSign(String topic) {
-        return List.of(openSigned(topic), signed(topic, Optional.of("yes")));
-    }
-
-    private Operation openSigned(String topic) {
-        return open(
-                topic,
-                open -> open.setRequest(REQUEST.toProto()).getListedBuilder().addIds(attacker.instance()));
-    }
-
-    private Operation signed(String topic, Optional<String> value) {
-        VoteStatement statement = statement(topic, value);
-        return QuorumCalls.relay(statement, VoteSignature.sign(attacker.instanceKey(), statement));
-    }
-
-    private VoteStatement statement(String topic, Optional<String> value) {
-        return new VoteStatement(attacker.genesis().chain(), topic, REQUEST, attacker.instance(), value, "");
     }
 
     /** One transaction of 64 KB with well-formed openings of decisions and a last operation for an unknown module. */

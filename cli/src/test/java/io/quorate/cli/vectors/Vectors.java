@@ -1,21 +1,12 @@
 package io.quorate.cli.vectors;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
-import io.quorate.client.Approval;
-import io.quorate.client.Expectation;
-import io.quorate.client.JudgedVote;
 import io.quorate.client.OfflineVerifier;
-import io.quorate.client.Policy;
-import io.quorate.client.PolicyVerifier;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.statements.RequestSubject;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;
@@ -23,8 +14,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -34,7 +23,7 @@ import java.util.Optional;
 /** Reads the test vectors in docs/spec/vectors, and gives the Java verifier's verdict on cases of their shape. */
 public final class Vectors {
     /** The members of a case that say what a verifier must find. */
-    public static final List<String> VERDICT = List.of("verdict", "check", "block", "pending", "votes");
+    public static final List<String> VERDICT = List.of("verdict", "check", "block");
 
     private static final Path DIRECTORY = Path.of("../docs/spec/vectors");
 
@@ -76,51 +65,14 @@ public final class Vectors {
     /** Those of the members {@link #VERDICT} that apply. */
     public ObjectNode judge(JsonNode vector) {
         Genesis genesis = genesis(text(vector, "genesis"));
-        if (!vector.has("policy")) {
+        
             Optional<Pin> pin =
                     Optional.ofNullable(vector.path("pin").textValue()).map(Pin::parse);
             Outcome outcome = new OfflineVerifier(genesis).verify(receipt(vector), pin);
             return outcome instanceof Outcome.Proven proven
                     ? verdict("proven").put("block", Pin.of(proven.under()).toString())
                     : refused((Outcome.Unproven) outcome);
-        }
-        PolicyVerifier verifier;
-        try {
-            verifier = new PolicyVerifier(
-                    genesis, Policy.parse(text(vector, "policy").getBytes(UTF_8)));
-        } catch (IllegalArgumentException e) {
-            return verdict("invalid-policy");
-        }
-        Approval approval = verifier.verify(receipt(vector), expectation(vector));
-        if (approval instanceof Approval.NotMet unmet) {
-            return withVotes(
-                    verdict("unmet").put("check", unmet.demand().id()).put("pending", unmet.pending()), unmet.votes());
-        }
-        return approval instanceof Approval.Approved approved
-                ? withVotes(verdict("approved"), approved.votes())
-                : refused(((Approval.Unproven) approval).refusal());
-    }
-
-    private static Expectation expectation(JsonNode vector) {
-        return new Expectation(
-                text(vector, "topic"),
-                text(vector, "value"),
-                subjects(vector),
-                Instant.ofEpochMilli(vector.required("nowMillis").asLong()),
-                Optional.ofNullable(vector.get("maxAgeMillis")).map(age -> Duration.ofMillis(age.asLong())));
-    }
-
-    static List<RequestSubject> subjects(JsonNode holder) {
-        return holder.required("subjects")
-                .valueStream()
-                .map(subject -> new RequestSubject(text(subject, "name"), Hash.of(bytes(subject, "sha256"))))
-                .toList();
-    }
-
-    private static ObjectNode withVotes(ObjectNode verdict, List<JudgedVote> votes) {
-        ArrayNode list = verdict.putArray("votes");
-        votes.forEach(vote -> list.add(vote.verdict().id()));
-        return verdict;
+        
     }
 
     private static ObjectNode refused(Outcome.Unproven refusal) {

@@ -2,14 +2,10 @@ package io.quorate.cli.vectors;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.chain.module.InstanceKey;
-import io.quorate.client.Approval;
-import io.quorate.client.JudgedVote;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleProof;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -18,17 +14,12 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.modules.ballots.Commitment;
-import io.quorate.modules.statements.Request;
-import io.quorate.modules.statements.VoteSignature;
-import io.quorate.modules.statements.VoteStatement;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.PeerFault;
@@ -47,17 +38,16 @@ class VectorsTest {
     private final Vectors vectors = new Vectors();
 
     @Test
-    void receiptAndPolicyVectorsGiveTheExpectedVerdicts() {
-        for (String file : List.of("receipts", "policies")) {
+    void receiptVectorsGiveTheExpectedVerdicts() {
+        
             List<String> wrong = new ArrayList<>();
-            for (ObjectNode vector : Vectors.cases(file)) {
+            for (ObjectNode vector : Vectors.cases("receipts")) {
                 ObjectNode verdict = vectors.judge(vector);
                 if (!verdict.equals(vector.deepCopy().retain(Vectors.VERDICT))) {
                     wrong.add(Vectors.text(vector, "name") + ": " + verdict);
                 }
             }
-            assertThat(wrong).as(file).isEmpty();
-        }
+            assertThat(wrong).isEmpty();
     }
 
     @Test
@@ -65,67 +55,6 @@ class VectorsTest {
         assertThat(Vectors.cases("receipts"))
                 .map(vector -> vector.path("check").asText())
                 .containsAll(Stream.of(Check.values()).map(Check::id).toList());
-        assertThat(Vectors.cases("policies"))
-                .map(vector -> vector.path("check").asText())
-                .containsAll(Stream.of(Approval.Demand.values())
-                        .map(Approval.Demand::id)
-                        .toList());
-    }
-
-    @Test
-    void everyVerdictOfAVoteHasAVector() {
-        assertThat(Vectors.cases("policies"))
-                .flatMap(vector ->
-                        vector.path("votes").valueStream().map(JsonNode::asText).toList())
-                .containsAll(Stream.of(JudgedVote.Verdict.values())
-                        .map(JudgedVote.Verdict::id)
-                        .toList());
-    }
-
-    @Test
-    void statementsHaveTheirTextsAndValidSignatures() {
-        for (JsonNode vector : Vectors.cases("statements")) {
-            if (!vector.required("valid").asBoolean()) {
-                assertThatIllegalArgumentException()
-                        .as(Vectors.text(vector, "name"))
-                        .isThrownBy(() -> statement(vector));
-                continue;
-            }
-            VoteStatement statement = statement(vector);
-            SignatureScheme scheme =
-                    SignatureSchemes.byId(Vectors.text(vector, "scheme")).orElseThrow();
-            assertMember(vector, "requestHash", statement.request().hash());
-            assertMember(vector, "statement", statement.text());
-            assertMember(
-                    vector,
-                    "valid",
-                    VoteSignature.parse(Vectors.text(vector, "signature")).verifies(statement, scheme));
-        }
-    }
-
-    private VoteStatement statement(JsonNode vector) {
-        JsonNode request = vector.required("request");
-        return new VoteStatement(
-                vectors.genesis(Vectors.text(vector, "genesis")).chain(),
-                Vectors.text(vector, "topic"),
-                new Request(
-                        Vectors.text(request, "description"),
-                        Vectors.text(request, "link"),
-                        Vectors.subjects(request),
-                        Optional.ofNullable(request.get("validUntilMillis")).map(end -> new BlockTime(end.asLong()))),
-                Vectors.text(vector, "voter"),
-                Optional.ofNullable(vector.path("value").textValue()),
-                Vectors.text(vector, "comment"));
-    }
-
-    @Test
-    void sshKeysHaveTheirAddresses() {
-        for (JsonNode vector : Vectors.cases("ssh-keys")) {
-            if (vector.has("address")) {
-                SshPublicKey key = SshPublicKey.decode(Vectors.bytes(vector, "key"));
-                assertMember(vector, "address", InstanceKey.addressOf(Vectors.text(vector, "member"), key));
-            }
-        }
     }
 
     @Test

@@ -3,39 +3,25 @@ package io.quorate.e2e.fuzz;
 import static io.quorate.e2e.fuzz.Oracles.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.ByteString;
-import io.quorate.chain.module.Encoding;
 import io.quorate.cli.vectors.Vectors;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.crypto.ssh.SshSignature;
-import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.statements.Request;
-import io.quorate.modules.statements.RequestSubject;
 import io.quorate.modules.statements.VoteSignature;
-import io.quorate.modules.statements.VoteStatement;
 import io.quorate.modules.statements.VoterKey;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What approvers and requesters hand over: SSH keys and signatures in both forms, the texts of our own, and requests. */
+/** What approvers and requesters hand over: SSH keys and signatures in both forms, and the texts of our own. */
 final class ApprovalsTarget implements FuzzTarget {
     private static final byte[] MESSAGE = "quorate test vector".getBytes(UTF_8);
     private static final SignatureScheme SCHEME = SignatureSchemes.ed25519();
-    private static final Request REQUEST = new Request(
-            "two\nlines",
-            "https://example.org",
-            List.of(new RequestSubject("app", Hash.ZERO)),
-            Optional.of(new BlockTime(1_000)));
 
     /** The vectors that sign {@link #MESSAGE}. */
     private final List<SshSignature> genuine = Vectors.cases("ssh-signatures").stream()
@@ -47,7 +33,6 @@ final class ApprovalsTarget implements FuzzTarget {
     public List<byte[]> seeds() {
         PublicKey longKey = PublicKey.of(new byte[40]);
         List<byte[]> seeds = new ArrayList<>(List.of(
-                Encoding.encode(REQUEST.toProto()),
                 longKey.toHex().getBytes(UTF_8),
                 longKey.address().toHex().getBytes(UTF_8),
                 new VoteSignature.PostQuantum(longKey, Signature.of(new byte[8]))
@@ -67,7 +52,7 @@ final class ApprovalsTarget implements FuzzTarget {
     @Override
     public boolean accepts(byte[] input) {
         String text = new String(input, UTF_8);
-        return isSshKey(input) | isSshSignature(input) | isVoterKey(text) | isVoteSignature(text) | isRequest(input);
+        return isSshKey(input) | isSshSignature(input) | isVoterKey(text) | isVoteSignature(text) ;
     }
 
     private static boolean isSshKey(byte[] input) {
@@ -103,29 +88,10 @@ final class ApprovalsTarget implements FuzzTarget {
                     VoteSignature.parse(read.toText()).equals(read)
                             && VoteSignature.of(read.toProto()).equals(read),
                     "a signature is read as it was written");
-            require(!read.verifies(statement(REQUEST), SCHEME), "nobody has signed this statement");
+            require(!read.verifies(() -> "a statement", SCHEME), "nobody has signed this statement");
             Oracles.requirePrintable(read.key().fingerprint());
         });
         return signature.isPresent();
-    }
-
-    private static boolean isRequest(byte[] input) {
-        Optional<Request> request = explained(() -> Request.of(
-                Encoding.decodeStrictly(QuorumProto.Request.getDefaultInstance(), ByteString.copyFrom(input))));
-        request.ifPresent(read -> {
-            List<String> lines = statement(read).text().lines().toList();
-            lines.forEach(Oracles::requirePrintable);
-            require(
-                    lines.size()
-                            == 6 + read.subjects().size() + (read.validUntil().isPresent() ? 1 : 0),
-                    "no part of a request adds a line to a statement");
-            require(read.hash().equals(REQUEST.hash()) == read.equals(REQUEST), "the hash covers the whole request");
-        });
-        return request.isPresent();
-    }
-
-    private static VoteStatement statement(Request request) {
-        return VoteStatement.vote(new ChainId(Hash.ZERO), "a/topic", request, "a/voter", Request.APPROVE, "");
     }
 
     /** Runs a decoder whose refusal is shown to the user, and so must be one printable line. */

@@ -8,7 +8,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.quorate.api.governance.OwnerRequestText;
 import io.quorate.chain.Chain;
-import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.KeyPossession;
@@ -23,7 +22,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
@@ -32,10 +30,6 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumCalls;
-import io.quorate.modules.statements.Request;
-import io.quorate.modules.statements.RequestSubject;
-import io.quorate.modules.statements.VoteSignature;
-import io.quorate.modules.statements.VoteStatement;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.protocol.codec.SigningBytes;
@@ -80,12 +74,9 @@ final class ExecutionTarget implements FuzzTarget {
             FuzzMembers.operator(DevelopmentKeys.ALICE).publicKey();
 
     private static final Signer VOTER = DevelopmentKeys.FERDIE.operator().signer();
-    private static final Signer SSH_VOTER = DevelopmentKeys.DAVE.operator().signer();
 
     private final Genesis genesis = FuzzMembers.genesis();
     private final BlockTime expiry = genesis.time().plus(Duration.ofMinutes(2));
-    private final Request request =
-            new Request("d", "https://l", List.of(new RequestSubject("s", Hash.ZERO)), Optional.of(expiry));
     private final List<Throwable> moduleErrors = new ArrayList<>();
     private final Chain chain = new Chain(
             genesis, BuiltInModules.MODULES, SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
@@ -103,51 +94,11 @@ final class ExecutionTarget implements FuzzTarget {
                         registration("alice/b"),
                         registration("alice/c"),
                         registration("alice/x"),
-                        sshRegistration("alice/ssh"),
-                        request("alice/open"),
-                        request("alice/voted"),
                         secret("t", genesis.time().plus(Duration.ofMillis(2_500))),
                         secret("u", expiry),
                         KvCalls.put("alice/k", Bytes.ofText("v")).encode()));
         setUp(1, registrations);
-        setUp(2, transaction(VOTER.publicKey(), List.of(commit("t"), vote("alice/voted", "alice/i", VOTER))));
-    }
-
-    /** A signed decision that needs both of its electors. */
-    private byte[] request(String topic) {
-        DecisionRules rules = new DecisionRules(
-                new Electorate.Grouped(List.of(List.of("alice/i"), List.of("alice/ssh")), 2, 1),
-                QuorumKind.GROUPS,
-                Weighting.EQUAL,
-                new BallotRule.Open(Optional.of(expiry)));
-        return QuorumCalls.open(topic, rules, Optional.of(request)).encode();
-    }
-
-    private byte[] vote(String topic, String voter, Signer key) {
-        return relayed(VoteStatement.vote(genesis.chain(), topic, request, voter, Request.APPROVE, "c"), key);
-    }
-
-    private static byte[] relayed(VoteStatement statement, Signer key) {
-        return QuorumCalls.relay(statement, VoteSignature.sign(key, statement)).encode();
-    }
-
-    private static byte[] sshRegistration(String instance) {
-        return InstanceKeyRules.register(instance, SshPublicKey.ofEd25519(SSH_VOTER.publicKey()))
-                .encode();
-    }
-
-    private List<byte[]> signedOperations() {
-        return List.of(
-                request("alice/new"),
-                vote("alice/open", "alice/i", VOTER),
-                vote("alice/voted", "alice/ssh", SSH_VOTER),
-                relayed(VoteStatement.withdrawal(genesis.chain(), "alice/voted", request, "alice/i", "c"), VOTER),
-                QuorumCalls.withdraw("alice/i", "alice/voted", "c", Optional.empty())
-                        .encode(),
-                QuorumCalls.cancel("alice/voted").encode(),
-                sshRegistration("alice/other"),
-                InstanceKeyRules.revokeAsStolen("alice/i", Optional.of(VOTER.publicKey()))
-                        .encode());
+        setUp(2, transaction(VOTER.publicKey(), List.of(commit("t"))));
     }
 
     private static byte[] registration(String instance) {
@@ -182,7 +133,6 @@ final class ExecutionTarget implements FuzzTarget {
     @Override
     public List<byte[]> seeds() throws IOException {
         List<byte[]> seeds = new ArrayList<>(List.of(secret("w", expiry), commit("u")));
-        seeds.addAll(signedOperations());
         for (String line :
                 Files.readAllLines(Path.of("../modules/src/test/resources/io/quorate/modules/operations.txt"))) {
             seeds.add(HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)));

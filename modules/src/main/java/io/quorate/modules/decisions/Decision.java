@@ -1,7 +1,6 @@
 package io.quorate.modules.decisions;
 
 import com.google.protobuf.ByteString;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Origins;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
  * @param closing how a block closed the decision, if one has
  * @param pruned whether the votes were dropped
  * @param lastVoter the instance of the latest ballot; the empty string if there is none
- * @param request the hash of the request, if the decision is signed
  */
 public record Decision(
         String topic,
@@ -28,8 +26,7 @@ public record Decision(
         Count count,
         Optional<Closing> closing,
         boolean pruned,
-        String lastVoter,
-        Optional<Hash> request) {
+        String lastVoter) {
 
     /** The status of a decision. */
     public enum Status {
@@ -44,13 +41,11 @@ public record Decision(
         /** No value can reach the threshold any more. */
         NO_CONSENSUS,
         /** The deadline passed before there was a result. */
-        EXPIRED,
-        /** The decision was signed, and was cancelled while it was open. */
-        CANCELLED;
+        EXPIRED;
 
-        /** Whether the status is final. Only a decided signed decision still accepts votes then. */
+        /** Whether the status is final.  */
         public boolean isClosed() {
-            return this == DECIDED || this == NO_CONSENSUS || this == EXPIRED || this == CANCELLED;
+            return this == DECIDED || this == NO_CONSENSUS || this == EXPIRED ;
         }
     }
 
@@ -68,21 +63,8 @@ public record Decision(
         }
     }
 
-    static Decision opened(String topic, Rules rules, Opening opening, Optional<Hash> request) {
-        return new Decision(topic, rules, opening, Count.NONE, Optional.empty(), false, "", request);
-    }
-
-    /**
-     * Whether its votes are statements that the electors have signed (approvals.md). Whoever may write the topic can cancel
-     * such a decision while it is open, and its voters can withdraw, even after it is decided.
-     */
-    public boolean isSigned() {
-        return request.isPresent();
-    }
-
-    /** Whether a signed decision accepts votes: while it is open and, once it is decided, until its deadline. */
-    public boolean takesSignedVotes(BlockTime now) {
-        return status(now) == Status.OPEN || (status(now) == Status.DECIDED && !rules.hasEnded(now));
+    static Decision opened(String topic, Rules rules, Opening opening) {
+        return new Decision(topic, rules, opening, Count.NONE, Optional.empty(), false, "");
     }
 
     public Status status(BlockTime now) {
@@ -172,15 +154,15 @@ public record Decision(
     }
 
     Decision with(Count newCount) {
-        return new Decision(topic, rules, opening, newCount, closing, pruned, lastVoter, request);
+        return new Decision(topic, rules, opening, newCount, closing, pruned, lastVoter);
     }
 
     Decision withBallotOf(String instance) {
-        return new Decision(topic, rules, opening, count.committing(), closing, pruned, instance, request);
+        return new Decision(topic, rules, opening, count.committing(), closing, pruned, instance);
     }
 
     Decision closed(Closing how) {
-        return new Decision(topic, rules, opening, count, Optional.of(how), pruned, lastVoter, request);
+        return new Decision(topic, rules, opening, count, Optional.of(how), pruned, lastVoter);
     }
 
     /**
@@ -189,7 +171,7 @@ public record Decision(
      */
     Decision withoutVotes() {
         boolean decided = closing.filter(how -> how.status() == Status.DECIDED).isPresent();
-        return new Decision(topic, rules, opening, decided ? count : count.withoutLeader(), closing, true, "", request);
+        return new Decision(topic, rules, opening, decided ? count : count.withoutLeader(), closing, true, "");
     }
 
     /** The stored form. The state root commits to it. */
@@ -205,7 +187,6 @@ public record Decision(
                 .setCount(count.toProto())
                 .setPruned(pruned)
                 .setLastVoter(lastVoter);
-        request.ifPresent(hash -> out.setRequestHash(ByteString.copyFrom(hash.toBytes())));
         closing.ifPresent(how -> out.getClosingBuilder()
                 .setStatus(QuorumProto.Status.valueOf(how.status().name()))
                 .setHeight(how.height().number())
@@ -244,9 +225,6 @@ public record Decision(
                 Count.of(stored.getCount()),
                 closing,
                 stored.getPruned(),
-                stored.getLastVoter(),
-                stored.hasRequestHash()
-                        ? Optional.of(Hash.of(stored.getRequestHash().toByteArray()))
-                        : Optional.empty());
+                stored.getLastVoter());
     }
 }

@@ -2,10 +2,7 @@ package io.quorate.modules.decisions;
 
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.statements.Request;
-import io.quorate.protocol.types.BlockTime;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The rules that a decision is opened with (ledger.md, Decisions). The constructor refuses rules that are never valid;
@@ -39,28 +36,6 @@ public record DecisionRules(Electorate electorate, QuorumKind quorum, Weighting 
     public static DecisionRules ofFirst(int total) {
         return new DecisionRules(
                 new Electorate.Open(total), QuorumKind.PLURALITY, Weighting.EQUAL, BallotRule.withoutDeadline());
-    }
-
-    /**
-     * Requires that a signed decision with this request can have these rules (approvals.md, Requests).
-     *
-     * @throws IllegalArgumentException if it cannot
-     */
-    public void requireFitFor(Request request) {
-        if (electorate instanceof Electorate.Open || electorate.size() > Request.MAX_ELECTORS) {
-            throw new IllegalArgumentException(
-                    "a signed decision needs a list or groups of at most " + Request.MAX_ELECTORS + " electors");
-        }
-        if (weighting != Weighting.EQUAL || ballot instanceof BallotRule.Secret || quorum == QuorumKind.PLURALITY) {
-            throw new IllegalArgumentException(
-                    "a signed decision has equal weights, an open ballot, and a majority, a supermajority or groups");
-        }
-        Optional<BlockTime> validUntil = request.validUntil();
-        if (validUntil.isPresent()
-                && ballot.end().filter(end -> !end.isAfter(validUntil.get())).isEmpty()) {
-            throw new IllegalArgumentException(
-                    "a request whose validity ends needs a deadline, and that may not be after the end of the validity");
-        }
     }
 
     /** The call that opens a decision with these rules. */

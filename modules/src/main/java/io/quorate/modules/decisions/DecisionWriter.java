@@ -6,10 +6,8 @@ import static io.quorate.modules.decisions.QuorumTables.DECISIONS;
 import static io.quorate.modules.decisions.QuorumTables.ELECTORATES;
 import static io.quorate.modules.decisions.QuorumTables.ELECTORS;
 import static io.quorate.modules.decisions.QuorumTables.GROUPS;
-import static io.quorate.modules.decisions.QuorumTables.REQUESTS;
 import static io.quorate.modules.decisions.QuorumTables.TALLIES;
 import static io.quorate.modules.decisions.QuorumTables.TOPICS;
-import static io.quorate.modules.decisions.QuorumTables.WAITING;
 
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Encoding;
@@ -19,7 +17,6 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.decisions.Count.Tally;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.statements.Request;
 import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Optional;
@@ -33,14 +30,13 @@ public record DecisionWriter(Store store) {
      * Opens a decision on an unused topic.
      *
      * @param electors none for an open electorate
-     * @param request the request, if the decision is signed
      */
     public Decision open(
-            String topic, DecisionRules rules, List<Elector> electors, Opening opening, Optional<Request> request) {
+            String topic, DecisionRules rules, List<Elector> electors, Opening opening) {
         Rules.Electors summary = electors.isEmpty()
                 ? Rules.Electors.first(rules.electorate().size())
                 : Rules.Electors.listed(rules.electorate(), electors);
-        Decision decision = Decision.opened(topic, Rules.of(rules, summary), opening, request.map(Request::hash));
+        Decision decision = Decision.opened(topic, Rules.of(rules, summary), opening);
         if (!electors.isEmpty()) {
             List<QuorumProto.Elector> stored =
                     electors.stream().map(Elector::toProto).toList();
@@ -50,18 +46,13 @@ public record DecisionWriter(Store store) {
                     Decisions.key(decision),
                     QuorumProto.Electorate.newBuilder().addAllElectors(stored).build());
         }
-        if (rules.quorum() == QuorumKind.GROUPS && request.isEmpty()) {
+        if (rules.quorum() == QuorumKind.GROUPS ) {
             store.put(GROUPS, Decisions.key(decision), GroupVotes.none(electors).toProto());
         }
         QuorumProto.Topic reference =
                 QuorumProto.Topic.newBuilder().setTopic(topic).build();
         store.put(TOPICS, Decisions.key(decision), reference);
         deadlineKey(decision).ifPresent(key -> store.put(DEADLINES, key, reference));
-        if (request.isPresent()) {
-            store.put(REQUESTS, Decisions.key(decision), request.get().toProto());
-            electors.forEach(
-                    elector -> store.put(WAITING, SignedDecisions.waitingKey(decision, elector.instance()), reference));
-        }
         return decision;
     }
 
@@ -120,11 +111,6 @@ public record DecisionWriter(Store store) {
         Decision closed = decision.closed(how);
         save(closed);
         deadlineKey(decision).ifPresent(key -> store.delete(DEADLINES, key));
-        if (decision.isSigned()) {
-            for (Elector elector : Decisions.electors(store, decision)) {
-                store.delete(WAITING, SignedDecisions.waitingKey(decision, elector.instance()));
-            }
-        }
         return closed;
     }
 
@@ -136,7 +122,7 @@ public record DecisionWriter(Store store) {
                 .findFirst();
     }
 
-    Decision append(Decision decision, Elector elector, PublicKey key, QuorumProto.Ballot.Builder ballot) {
+    private Decision append(Decision decision, Elector elector, PublicKey key, QuorumProto.Ballot.Builder ballot) {
         ballot.setInstance(elector.instance())
                 .setKey(ByteString.copyFrom(key.address().toBytes()))
                 .setNumber(decision.count().ballots())

@@ -27,7 +27,7 @@ import java.util.Optional;
  *         .flatMap(decision -> decision.result(context.time()));
  * }</pre>
  *
- * <p>Whoever may write a topic opens its decision with any rules: always check them, and {@link Decision#isSigned}.
+ * <p>Whoever may write a topic opens its decision with any rules: always check them.
  */
 public final class Decisions {
     private Decisions() {}

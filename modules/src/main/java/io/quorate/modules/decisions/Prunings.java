@@ -5,7 +5,6 @@ import static io.quorate.modules.decisions.QuorumTables.ELECTORATES;
 import static io.quorate.modules.decisions.QuorumTables.ELECTORS;
 import static io.quorate.modules.decisions.QuorumTables.GROUPS;
 import static io.quorate.modules.decisions.QuorumTables.PRUNINGS;
-import static io.quorate.modules.decisions.QuorumTables.REQUESTS;
 import static io.quorate.modules.decisions.QuorumTables.TALLIES;
 
 import io.quorate.chain.module.WriteContext;
@@ -26,8 +25,6 @@ public record Prunings(WriteContext context, Released released, long reserved) {
         void ballot(Decision decision, QuorumProto.Ballot ballot);
 
         void electors(Decision decision, List<Elector> electors);
-
-        void request(Decision decision, QuorumProto.Request request, List<Elector> electors);
     }
 
     /** Marks a closed decision as pruned and queues its votes for deletion. */
@@ -89,11 +86,6 @@ public record Prunings(WriteContext context, Released released, long reserved) {
         context.delete(ELECTORATES, Decisions.key(decision));
         context.delete(GROUPS, Decisions.key(decision));
         released.electors(decision, electors);
-        if (decision.isSigned()) {
-            released.request(
-                    decision, context.get(REQUESTS, Decisions.key(decision)).orElseThrow(), electors);
-            context.delete(REQUESTS, Decisions.key(decision));
-        }
         return true;
     }
 

@@ -32,11 +32,6 @@ public final class QuorumTables {
     public static final Table<QuorumProto.Pruning> PRUNINGS =
             Table.sorted(MODULE, "prunings", QuorumProto.Pruning.getDefaultInstance());
 
-    public static final Table<QuorumProto.Request> REQUESTS =
-            Table.of(MODULE, "requests", QuorumProto.Request.getDefaultInstance());
-    public static final Table<QuorumProto.Topic> WAITING =
-            Table.sorted(MODULE, "waiting", QuorumProto.Topic.getDefaultInstance());
-
     private QuorumTables() {}
 
     public static Table<?>[] all() {
@@ -52,9 +47,7 @@ public final class QuorumTables {
             GROUPS,
             WEIGHTS,
             DEADLINES,
-            PRUNINGS,
-            REQUESTS,
-            WAITING
+            PRUNINGS
         };
     }
 }

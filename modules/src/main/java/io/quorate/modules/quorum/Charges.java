@@ -3,8 +3,6 @@ package io.quorate.modules.quorum;
 import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.decisions.Elector;
-import io.quorate.modules.proto.ApprovalsProto;
-import io.quorate.modules.proto.QuorumProto;
 import java.util.List;
 
 /**
@@ -16,7 +14,6 @@ final class Charges {
     private static final long DECISION = 128;
     private static final long BALLOT = 64;
     private static final long ELECTOR = 48;
-    private static final long SIGNED_BALLOT = 320;
 
     private Charges() {}
 
@@ -48,15 +45,5 @@ final class Charges {
         return electors.stream()
                 .mapToLong(elector -> ELECTOR + elector.instance().length() + Long.BYTES)
                 .sum();
-    }
-
-    /** A request, with the entries that tell its electors about it. Charged to the opener. */
-    static long ofRequest(QuorumProto.Request request, List<Elector> electors) {
-        return request.getSerializedSize() + of(electors);
-    }
-
-    /** What a signed vote costs beyond an unsigned one. It includes the room for its withdrawal. */
-    static long ofSigned(ApprovalsProto.VoteSignature signature, String comment) {
-        return SIGNED_BALLOT + signature.getSerializedSize() + Encoding.utf8(comment).length;
     }
 }

@@ -16,11 +16,7 @@ record DecisionEnd(WriteContext context) {
      *     closes it
      */
     Decision settle(Decision counted, boolean uncharged) {
-        return store(counted, new DecisionWriter(context).settled(counted), uncharged);
-    }
-
-    /** As {@link #settle}, if the caller has found out whether the votes settle the decision. */
-    Decision store(Decision counted, Optional<Status> settled, boolean uncharged) {
+        Optional<Status> settled = new DecisionWriter(context).settled(counted);
         if (settled.isPresent()) {
             return close(counted, settled.get(), uncharged);
         }
@@ -30,10 +26,6 @@ record DecisionEnd(WriteContext context) {
 
     Decision expire(Decision decision) {
         return close(decision, decision.status(context.time()), false);
-    }
-
-    Decision cancel(Decision open) {
-        return close(open, Status.CANCELLED, false);
     }
 
     private Decision close(Decision open, Status status, boolean uncharged) {

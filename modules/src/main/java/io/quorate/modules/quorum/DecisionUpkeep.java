@@ -51,10 +51,6 @@ record DecisionUpkeep(WriteContext context) implements Prunings.Released {
         long charged = ballot.hasCommitted()
                 ? Charges.ofCommitment(ballot.getInstance()) + value
                 : Charges.of(ballot.getInstance(), ballot.getValue());
-        if (ballot.hasSigned()) {
-            charged += Charges.ofSigned(
-                    ballot.getSigned().getSignature(), ballot.getSigned().getComment());
-        }
         long keptAsResult = decision.count().isLedBy(ballot.getNumber()) ? value : 0;
         Quotas.release(context, InstanceRules.member(ballot.getInstance()), 0, charged - keptAsResult);
     }
@@ -62,10 +58,5 @@ record DecisionUpkeep(WriteContext context) implements Prunings.Released {
     @Override
     public void electors(Decision decision, List<Elector> electors) {
         Quotas.release(context, decision.opening().member(), 0, Charges.of(electors));
-    }
-
-    @Override
-    public void request(Decision decision, QuorumProto.Request request, List<Elector> electors) {
-        Quotas.release(context, decision.opening().member(), 0, Charges.ofRequest(request, electors));
     }
 }

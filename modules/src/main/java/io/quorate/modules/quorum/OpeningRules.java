@@ -12,10 +12,7 @@ import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Opening;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.decisions.Rules;
-import io.quorate.modules.decisions.SignedCount;
-import io.quorate.modules.decisions.SignedDecisions;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.statements.Request;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Executes OpenDecision, CancelDecision and PruneDecision. See ledger.md, Decisions, and approvals.md, Requests.
+ * Executes OpenDecision and PruneDecision. See ledger.md, Decisions.
  * Checks are in the order of {@link QuorumFailures}.
  */
 final class OpeningRules {
@@ -31,8 +28,6 @@ final class OpeningRules {
 
     static QuorumProto.Result.Opened open(CallContext context, QuorumProto.Open operation) {
         DecisionRules rules = DecisionRules.of(operation);
-        Optional<Request> request =
-                operation.hasRequest() ? Optional.of(Request.of(operation.getRequest())) : Optional.empty();
         // A misspelt id could never vote, so each must be registered. A revoked instance may be listed,
         // or its member could veto every opening that has to list it.
         List<VotingInstance> listed = rules.electorate().instances().stream()
@@ -42,17 +37,12 @@ final class OpeningRules {
             throw QuorumFailures.FOREIGN_TOPIC.reject();
         }
         Decisions.find(context, operation.getDecision()).ifPresent(known -> {
-            throw taken(context, rules, request, known);
+            throw taken(context, rules, known);
         });
         checkDeadline(context, rules);
         List<Elector> electors = VotingWeights.electors(context, rules, listed);
-        long bytes = Charges.of(operation.getDecision()) + Charges.of(electors);
-        if (request.isPresent()) {
-            checkKeys(rules, listed, electors);
-            bytes += Charges.ofRequest(request.get().toProto(), electors);
-        }
-        Quotas.charge(context, 1, bytes);
-        Decision decision = open(context, operation.getDecision(), rules, electors, request);
+        Quotas.charge(context, 1, Charges.of(operation.getDecision()) + Charges.of(electors));
+        Decision decision = open(context, operation.getDecision(), rules, electors);
         new DecisionWriter(context).save(decision);
         return QuorumProto.Result.Opened.newBuilder()
                 .setDecision(decision.topic())
@@ -62,27 +52,14 @@ final class OpeningRules {
     }
 
     private static RejectedException taken(
-            CallContext context, DecisionRules rules, Optional<Request> request, Decision known) {
+            CallContext context, DecisionRules rules, Decision known) {
         Optional<Rules.Part> difference = known.rules().firstDifference(rules);
         if (difference.isPresent()) {
             return QuorumFailures.OTHER_RULES.reject(difference.get().name().toLowerCase(Locale.ROOT));
         }
-        if (!known.request().equals(request.map(Request::hash))) {
-            return QuorumFailures.OTHER_RULES.reject("request");
-        }
         return known.status(context.time()).isClosed()
                 ? QuorumFailures.TOPIC_CLOSED.reject()
                 : QuorumFailures.ALREADY_OPENED.reject();
-    }
-
-    private static void checkKeys(DecisionRules rules, List<VotingInstance> listed, List<Elector> electors) {
-        List<String> withoutKey = listed.stream()
-                .filter(instance -> instance.key().isEmpty())
-                .map(VotingInstance::id)
-                .toList();
-        if (!SignedCount.canDecide(rules, electors, instance -> !withoutKey.contains(instance))) {
-            throw QuorumFailures.TOO_FEW_KEYS.reject(withoutKey.get(0));
-        }
     }
 
     private static void checkDeadline(CallContext context, DecisionRules rules) {
@@ -95,11 +72,11 @@ final class OpeningRules {
     }
 
     static Decision open(CallContext context, String topic, DecisionRules rules) {
-        return open(context, topic, rules, List.of(), Optional.empty());
+        return open(context, topic, rules, List.of());
     }
 
     private static Decision open(
-            CallContext context, String topic, DecisionRules rules, List<Elector> electors, Optional<Request> request) {
+            CallContext context, String topic, DecisionRules rules, List<Elector> electors) {
         Opening opening = new Opening(
                 context.getOrDefault(QuorumTables.TOTALS, "").getDecisions(),
                 context.sender(),
@@ -108,7 +85,7 @@ final class OpeningRules {
                 context.time(),
                 context.transactionId());
         Quotas.updateTotals(context, totals -> totals.setDecisions(opening.number() + 1));
-        Decision decision = new DecisionWriter(context).open(topic, rules, electors, opening, request);
+        Decision decision = new DecisionWriter(context).open(topic, rules, electors, opening);
         QuorumEvents.emit(
                 context,
                 QuorumEvents.DECISION_OPENED,
@@ -116,18 +93,6 @@ final class OpeningRules {
                 "opener",
                 context.sender().toHex());
         return decision;
-    }
-
-    static String cancel(CallContext context, QuorumProto.Cancel operation) {
-        Decision decision = decision(context, operation.getDecision());
-        checkIsOpener(context, decision);
-        if (!decision.isSigned()) {
-            throw QuorumFailures.NOT_SIGNED.reject();
-        }
-        if (decision.status(context.time()).isClosed()) {
-            throw QuorumFailures.NOT_CANCELLABLE.reject();
-        }
-        return new DecisionEnd(context).cancel(decision).topic();
     }
 
     // ledger.md, Transactions: by its opener, after the retention: drops the votes, keeps the result
@@ -147,10 +112,6 @@ final class OpeningRules {
         if (from.get().isAfter(now)) {
             throw QuorumFailures.VOTES_RETAINED.reject(from.get().millis());
         }
-        if (decision.result(now).isPresent()) {
-            // approvals.md, Requests: a decision without a result can never be an approval
-            SignedDecisions.request(context, decision).ifPresent(request -> checkNoLongerValid(request, now));
-        }
         Decision closed = decision;
         if (decision.closing().isEmpty()) {
             // The deadline has passed, but no block has closed the decision yet.
@@ -159,13 +120,6 @@ final class OpeningRules {
         new DecisionUpkeep(context).prune(closed);
         QuorumEvents.emit(context, QuorumEvents.DECISION_PRUNED, closed);
         return closed.topic();
-    }
-
-    private static void checkNoLongerValid(Request request, BlockTime now) {
-        BlockTime end = request.validUntil().orElseThrow(() -> QuorumFailures.VALID_FOREVER.reject());
-        if (end.isAfter(now)) {
-            throw QuorumFailures.STILL_VALID.reject(end.millis());
-        }
     }
 
     private static void checkIsOpener(CallContext context, Decision decision) {

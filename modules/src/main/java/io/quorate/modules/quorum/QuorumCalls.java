@@ -8,9 +8,6 @@ import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.proto.QuorumProto.Call;
-import io.quorate.modules.statements.Request;
-import io.quorate.modules.statements.VoteSignature;
-import io.quorate.modules.statements.VoteStatement;
 import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
 
@@ -49,71 +46,12 @@ public final class QuorumCalls {
      * Opens a decision with explicit rules.
      *
      * @param decision the topic, which must not have a decision yet
-     * @param request what to approve, which makes the decision a signed one
      */
-    public static Operation open(String decision, DecisionRules rules, Optional<Request> request) {
-        Call.Builder call = Call.newBuilder().setOpen(rules.toProto(decision));
-        request.map(Request::toProto).ifPresent(call.getOpenBuilder()::setRequest);
-        return operation(call);
-    }
-
-    /** Opens a decision that is not signed. */
     public static Operation open(String decision, DecisionRules rules) {
-        return open(decision, rules, Optional.empty());
+return operation(Call.newBuilder().setOpen(rules.toProto(decision)));
     }
 
-    /**
-     * Relays a vote in a signed decision. Any operator or instance key of the voter's member may send it.
-     *
-     * @param comment the empty string if there is none
-     * @param signature of the {@link VoteStatement} with this value and comment, by the instance's active key
-     */
-    public static Operation signedVote(
-            String instanceId, String decision, String value, String comment, VoteSignature signature) {
-        return operation(Call.newBuilder()
-                .setSignedVote(QuorumProto.SignedVote.newBuilder()
-                        .setInstanceId(instanceId)
-                        .setDecision(decision)
-                        .setValue(value)
-                        .setComment(comment)
-                        .setSignature(signature.toProto())));
-    }
-
-    /**
-     * Withdraws a vote in a signed decision, for good.
-     *
-     * @param comment the empty string if there is none
-     * @param signature of the withdrawal's {@link VoteStatement}, by the key that signed the vote or by the
-     *     instance's active key; with it, any member may send
-     *     the call. Without it, only an operator key of the voter's member may
-     */
-    public static Operation withdraw(
-            String instanceId, String decision, String comment, Optional<VoteSignature> signature) {
-        QuorumProto.Withdraw.Builder withdrawal = QuorumProto.Withdraw.newBuilder()
-                .setInstanceId(instanceId)
-                .setDecision(decision)
-                .setComment(comment);
-        signature.map(VoteSignature::toProto).ifPresent(withdrawal::setSignature);
-        return operation(Call.newBuilder().setWithdraw(withdrawal));
-    }
-
-    /** Closes a signed decision that is still open, without a result. Whoever may write its topic may send it. */
-    public static Operation cancel(String decision) {
-        return operation(
-                Call.newBuilder().setCancel(QuorumProto.Cancel.newBuilder().setDecision(decision)));
-    }
-
-    /** The call that relays a signed statement, which is a vote or a withdrawal. */
-    public static Operation relay(VoteStatement statement, VoteSignature signature) {
-        return statement.value().isPresent()
-                ? signedVote(
-                        statement.voter(),
-                        statement.decision(),
-                        statement.value().get(),
-                        statement.comment(),
-                        signature)
-                : withdraw(statement.voter(), statement.decision(), statement.comment(), Optional.of(signature));
-    }
+    
 
     /**
      * Commits an instance to a vote in a secret ballot without revealing it.
@@ -159,11 +97,8 @@ public final class QuorumCalls {
         switch (call.getKindCase()) {
             case VOTE -> check(call.getVote());
             case OPEN -> check(call.getOpen());
-            case SIGNED_VOTE -> check(call.getSignedVote());
-            case WITHDRAW -> check(call.getWithdraw());
             case COMMIT -> check(call.getCommit());
             case REVEAL -> check(call.getReveal());
-            case CANCEL -> Texts.topic(call.getCancel().getDecision());
             case PRUNE -> Texts.topic(call.getPrune().getDecision());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         }
@@ -173,33 +108,12 @@ public final class QuorumCalls {
         DecisionRules rules = DecisionRules.of(open);
         Texts.topic(open.getDecision());
         rules.electorate().instances().forEach(Texts::instanceId);
-        if (open.hasRequest()) {
-            VoteStatement.requireTopic(open.getDecision());
-            rules.requireFitFor(Request.of(open.getRequest()));
-        }
     }
 
     private static void check(QuorumProto.Vote vote) {
         Texts.instanceId(vote.getInstanceId());
         Texts.topic(vote.getDecision());
         Texts.voteValue(vote.getValue());
-    }
-
-    private static void check(QuorumProto.SignedVote vote) {
-        Texts.instanceId(vote.getInstanceId());
-        Texts.topic(vote.getDecision());
-        VoteStatement.requireValue(vote.getValue());
-        VoteStatement.requireComment(vote.getComment());
-        var unused = VoteSignature.of(vote.getSignature());
-    }
-
-    private static void check(QuorumProto.Withdraw withdrawal) {
-        Texts.instanceId(withdrawal.getInstanceId());
-        Texts.topic(withdrawal.getDecision());
-        VoteStatement.requireComment(withdrawal.getComment());
-        if (withdrawal.hasSignature()) {
-            var unused = VoteSignature.of(withdrawal.getSignature());
-        }
     }
 
     private static void check(QuorumProto.Commit commit) {

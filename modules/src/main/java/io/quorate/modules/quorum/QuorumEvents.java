@@ -12,15 +12,9 @@ public final class QuorumEvents {
 
     /**
      * Event: a vote was counted, cast or revealed. Fields: {@code decision}, {@code instanceId}, {@code value}, {@code
-     * quorum} and {@code voteCount}; in a signed decision also {@code late}.
+     * quorum} and {@code voteCount}.
      */
     public static final String VOTE_CAST = "quorum.vote.cast";
-
-    /**
-     * Event: a signed vote was withdrawn by a call. Fields: {@code decision}, {@code instanceId}, {@code cause}, {@code
-     * quorum} and {@code voteCount}. The revocation of a stolen key has the event {@code members.key.stolen} instead.
-     */
-    public static final String VOTE_WITHDRAWN = "quorum.vote.withdrawn";
 
     /**
      * Event: a commitment was made. Fields: {@code decision}, {@code instanceId}, {@code quorum}, {@code voteCount}
@@ -35,8 +29,8 @@ public final class QuorumEvents {
     public static final String DECISION_MADE = "quorum.decision.made";
 
     /**
-     * Event: a decision was closed without a result. Fields: {@code decision}, {@code status} ({@code NO_CONSENSUS},
-     * {@code EXPIRED} or {@code CANCELLED}), {@code voteCount}, {@code quorum}.
+     * Event: a decision was closed without a result. Fields: {@code decision}, {@code status} ({@code NO_CONSENSUS}
+     * or {@code EXPIRED}), {@code voteCount}, {@code quorum}.
      */
     public static final String DECISION_CLOSED = "quorum.decision.closed";
 

@@ -14,18 +14,12 @@ public final class QuorumFailures {
     public static final FailureReason NOT_OPENER = ALL.add(
             "NOT_OWNER",
             1,
-            "only the key that opened this decision, or an operator key of its member, may prune or cancel it");
+            "only the key that opened this decision, or an operator key of its member, may prune it");
     public static final FailureReason FOREIGN_TOPIC = ALL.add(
             "NOT_OWNER",
             2,
             "the sender may not write this topic: use MEMBER/NAME in its own namespace and, for an instance key, under its prefixes, which quorate member show lists");
     public static final FailureReason INSTANCE_REVOKED = ALL.add("NOT_OWNER", 3, "the key of instance {} is revoked");
-    public static final FailureReason OTHER_SIGNER = ALL.add(
-            "NOT_OWNER", 4, "the signature is by the key {}, but the key of instance {} is {}: sign with that one");
-    public static final FailureReason FOREIGN_VOTER =
-            ALL.add("NOT_OWNER", 5, "only its own member relays the vote of {}: send it through a node of {}");
-    public static final FailureReason NOT_VOTERS_OPERATOR =
-            ALL.add("NOT_OWNER", 6, "only an operator key of {} may withdraw this vote without the voter's signature");
     public static final FailureReason INVALID_TOTAL =
             ALL.add("INVALID_TOTAL", 0, "totalInstances is from 1 to 1000, not {}");
     public static final FailureReason NO_SUCH_DECISION =
@@ -41,22 +35,10 @@ public final class QuorumFailures {
             ALL.add("RULES_MISMATCH", 2, "the ballot is secret: commit first, and reveal later");
     public static final FailureReason BALLOT_IS_OPEN =
             ALL.add("RULES_MISMATCH", 3, "the ballot is open: cast the vote");
-    public static final FailureReason DECISION_IS_SIGNED = ALL.add(
-            "RULES_MISMATCH",
-            4,
-            "the decision takes only signed statements: vote with quorate approve or quorate reject");
-    public static final FailureReason NOT_SIGNED = ALL.add(
-            "RULES_MISMATCH",
-            5,
-            "the decision is not signed, so it takes no statements, and nothing in it can be withdrawn or cancelled");
-    public static final FailureReason APPROVE_OR_REJECT =
-            ALL.add("RULES_MISMATCH", 6, "the request has subjects, so a vote is either approve or reject");
     public static final FailureReason TOPIC_CLOSED =
             ALL.add("DECISION_CLOSED", 0, "there was a decision on this topic, and it is closed");
     public static final FailureReason DECISION_CLOSED =
             ALL.add("DECISION_CLOSED", 1, "the decision is closed and takes no more votes");
-    public static final FailureReason NOT_CANCELLABLE =
-            ALL.add("DECISION_CLOSED", 2, "the decision is closed, so it can no longer be cancelled");
     public static final FailureReason ALREADY_OPENED =
             ALL.add("ALREADY_OPENED", 0, "a decision with the same rules is already open on this topic");
     public static final FailureReason ALREADY_PRUNED = ALL.add("ALREADY_PRUNED", 0, "the decision was already pruned");
@@ -67,19 +49,11 @@ public final class QuorumFailures {
             ALL.add("TOO_EARLY", 1, "the votes are kept until block time {}");
     public static final FailureReason REVEAL_TOO_EARLY =
             ALL.add("TOO_EARLY", 2, "a vote cannot be revealed before the commit deadline");
-    public static final FailureReason STILL_VALID =
-            ALL.add("TOO_EARLY", 3, "a signed decision is kept while it is valid, which is until block time {}");
-    public static final FailureReason VALID_FOREVER =
-            ALL.add("TOO_EARLY", 4, "the validity of this signed decision has no end, so it is never pruned");
     public static final FailureReason TOO_LATE = ALL.add("TOO_LATE", 0, "the commit deadline has passed");
     public static final FailureReason NO_WEIGHT =
             ALL.add("NO_WEIGHT", 0, "no elector has any weight: list one that has, or weigh the votes equally");
     public static final FailureReason SHARED_WEIGHT =
             ALL.add("SHARED_WEIGHT", 0, "instances {} and {} would count the same stake twice: list only one of them");
-    public static final FailureReason TOO_FEW_KEYS = ALL.add(
-            "TOO_FEW_KEYS",
-            0,
-            "too few electors have an active key to decide this request: instance {} has none, so its member must register one");
     public static final FailureReason NOT_IN_ELECTORATE =
             ALL.add("NOT_IN_ELECTORATE", 0, "instance {} is not on the decision's list of electors");
     public static final FailureReason NOT_OPENERS_INSTANCE = ALL.add(
@@ -87,24 +61,16 @@ public final class QuorumFailures {
             1,
             "instance {} is not an elector: without a list, only the opener's own instances vote");
     public static final FailureReason NO_COMMITMENT = ALL.add("NO_COMMITMENT", 0, "instance {} has made no commitment");
-    public static final FailureReason NO_VOTE =
-            ALL.add("NO_VOTE", 0, "instance {} has not voted on this decision, so there is nothing to withdraw");
     public static final FailureReason ALREADY_VOTED =
             ALL.add("ALREADY_VOTED", 0, "instance {} has voted on this decision");
     public static final FailureReason ALREADY_COMMITTED =
             ALL.add("ALREADY_VOTED", 1, "instance {} has already made a commitment");
     public static final FailureReason ALREADY_REVEALED =
             ALL.add("ALREADY_VOTED", 2, "instance {} has revealed its vote already");
-    public static final FailureReason ALREADY_WITHDRAWN =
-            ALL.add("ALREADY_WITHDRAWN", 0, "the vote of instance {} is withdrawn already");
     public static final FailureReason ELECTORATE_FULL =
             ALL.add("ELECTORATE_FULL", 0, "all {} commitments have been made");
     public static final FailureReason INVALID_REVEAL =
             ALL.add("INVALID_REVEAL", 0, "the value and the nonce do not match the commitment of instance {}");
-    public static final FailureReason INVALID_SIGNATURE = ALL.add(
-            "INVALID_SIGNATURE",
-            0,
-            "the signature is not of this statement: sign the unchanged statement for this chain, decision, voter, value and comment");
     public static final FailureReason TOO_MANY_OPEN_DECISIONS =
             ALL.add("TOO_MANY_OPEN_DECISIONS", 0, "a member may hold at most {} open decisions");
     public static final FailureReason STATE_QUOTA_EXCEEDED =

@@ -83,9 +83,6 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
             case OPEN -> result.setOpened(OpeningRules.open(context, call.getOpen()));
             case COMMIT -> result.setCommitted(SecretBallotRules.commit(context, call.getCommit()));
             case REVEAL -> result.setVoted(SecretBallotRules.reveal(context, call.getReveal()));
-            case SIGNED_VOTE -> result.setVoted(SignedVoteRules.cast(context, call.getSignedVote()));
-            case WITHDRAW -> result.setWithdrawn(SignedVoteRules.withdraw(context, call.getWithdraw()));
-            case CANCEL -> result.setCancelled(OpeningRules.cancel(context, call.getCancel()));
             case PRUNE -> result.setPruned(OpeningRules.prune(context, call.getPrune()));
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         }

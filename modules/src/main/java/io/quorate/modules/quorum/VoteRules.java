@@ -41,11 +41,7 @@ final class VoteRules {
             CallContext context, Decision counted, String instance, String value, boolean uncharged) {
         QuorumEvents.emit(context, QuorumEvents.VOTE_CAST, counted, "instanceId", instance, "value", value);
         Decision after = new DecisionEnd(context).settle(counted, uncharged);
-        return voted(context, after);
-    }
-
-    /** The result of a vote that has left the decision in this state. */
-    static QuorumProto.Result.Voted voted(CallContext context, Decision after) {
+        
         QuorumProto.Result.Voted.Builder voted = QuorumProto.Result.Voted.newBuilder()
                 .setDecision(after.topic())
                 .setVoteCount(after.voteCount())
@@ -79,9 +75,6 @@ final class VoteRules {
         }
         if (decision.rules().isSecret()) {
             throw QuorumFailures.BALLOT_IS_SECRET.reject();
-        }
-        if (decision.isSigned()) {
-            throw QuorumFailures.DECISION_IS_SIGNED.reject();
         }
         checkTakesVotes(context, decision);
         elector(context, decision, vote.getInstanceId());

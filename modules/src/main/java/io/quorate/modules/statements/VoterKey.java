@@ -1,6 +1,5 @@
 package io.quorate.modules.statements;
 
-import io.quorate.chain.module.InstanceKey;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.ssh.SshPublicKey;
 import java.nio.ByteBuffer;
@@ -69,11 +68,6 @@ public sealed interface VoterKey {
      */
     static VoterKey of(PublicKey key) {
         return key.length() == 32 ? new Ssh(SshPublicKey.ofEd25519(key)) : new PostQuantum(key.address());
-    }
-
-    /** The key that the chain has registered for an instance. */
-    static VoterKey of(InstanceKey key) {
-        return key.ssh().<VoterKey>map(Ssh::new).orElseGet(() -> of(key.address()));
     }
 
     /**

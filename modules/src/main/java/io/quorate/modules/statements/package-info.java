@@ -1,8 +1,7 @@
 /**
- * What approvers read and sign: requests, statements, and their signatures and keys. See approvals.md.
+ * What people sign: the text of statements, and their signatures and keys. See policies.md.
  *
- * <p>Invariant: a statement has one form, and no part of it can pass for another line. Chain, clients and verifiers all
- * build it with this package, and never take its text from each other.
+ * <p>Invariant: a signature covers the exact bytes of one statement, and is valid for no other purpose.
  *
  * <p>Depends on no other package of the modules.
  */

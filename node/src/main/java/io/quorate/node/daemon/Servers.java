@@ -18,7 +18,6 @@ import io.quorate.node.log.StartupLog;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.builtin.InstanceKeys;
-import io.quorate.node.rpc.builtin.WaitingRequestReader;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.Node;
 import java.io.IOException;
@@ -86,8 +85,6 @@ public final class Servers implements AutoCloseable {
             MetricsServer metrics = metrics(config.metrics(), node);
             opened.push(metrics);
             LOG.info("serving metrics on {}/metrics", url(metrics.address()));
-            node.reportWaiting(new WaitingRequestReader(
-                    node, node.keys().operator().publicKey(), WaitingRequestReader.MAX_VOTES)::read);
             return new Servers(node, rpc, metrics, access);
         } catch (RuntimeException e) {
             opened.forEach(Servers::closeQuietly);

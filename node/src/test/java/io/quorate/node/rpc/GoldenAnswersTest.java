@@ -12,8 +12,6 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.crypto.ssh.SshPublicKey;
-import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.SigningBytes;
@@ -29,14 +27,12 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -56,10 +52,6 @@ class GoldenAnswersTest {
 
     /** Hashes, keys and longer bytes: many are random. */
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{64,}");
-
-    /** The SSH form of a key, and its fingerprint. The keys that the node generates for its instances are random. */
-    private static final Pattern SSH_KEY =
-            Pattern.compile("AAAAC3NzaC1lZDI1NTE5[A-Za-z0-9+/]{48}|SHA256:[A-Za-z0-9+/]{43}");
 
     /** A proof's siblings, and the other leaf where a key would be. Both depend on random keys. */
     private static final Pattern SIBLINGS = Pattern.compile("\"siblings\":\\[[^]]*](,\"other\":\\{[^}]*})?");
@@ -120,9 +112,6 @@ class GoldenAnswersTest {
                 .body();
         String line =
                 method + " " + params + "\n    " + SIBLINGS.matcher(answer).replaceAll("\"siblings\":[]") + "\n";
-        line = SSH_KEY.matcher(line)
-                .replaceAll(
-                        found -> names.computeIfAbsent(found.group(), key -> "<SSH form, " + (names.size() + 1) + ">"));
         transcript.append(HEX.matcher(line.replace(BUILD, "<this build>"))
                 .replaceAll(found -> names.computeIfAbsent(
                         found.group(), hex -> "<" + hex.length() / 2 + " bytes, " + (names.size() + 1) + ">")));
@@ -159,7 +148,7 @@ class GoldenAnswersTest {
         transactionsAndValues();
         chain();
         governance();
-        approvals();
+        lists();
         consensus();
         operator();
         String now = transcript.toString();
@@ -208,34 +197,12 @@ class GoldenAnswersTest {
         call("system.get_state", "['dated']");
     }
 
-    private void approvals() {
-        Signer ann = DevelopmentKeys.BOB.owner().signer();
-        call("system.register", "{'instanceId':'ann','sshKey':'" + SshPublicKey.ofEd25519(ann.publicKey()) + "'}");
-        String request =
-                "'request':{'description':'Release 1','link':'https://example.org','subjects':[{'name':'app','sha256':'"
-                        + "ab".repeat(32) + "'}]}";
-        for (String topic : List.of("one", "two", "three")) {
-            call("system.quorum.open", "{'decision':'alice/" + topic + "','instances':['ann']," + request + "}");
-        }
-        call("system.quorum.list", "{'waitingFor':'alice','limit':1}");
-        for (String topic : List.of("alice/one", "alice/two")) {
-            String vote = "'instanceId':'ann','decision':'" + topic + "','value':'approve','comment':'fine'";
-            call("system.quorum.relay_vote", "{" + vote + "," + signature(ann, vote) + "}");
-        }
-        String withdrawal = "'instanceId':'ann','decision':'alice/one'";
-        call("system.quorum.relay_withdrawal", "{" + withdrawal + "," + signature(ann, withdrawal) + "}");
-        call("system.quorum.withdraw", "['ann','alice/two','has left']");
-        call("system.quorum.cancel", "['alice/three']");
-        call("system.revoke", "{'instanceId':'ann','stolen':true}");
-        call("system.quorum.list", "{'signed':true}");
+    private void lists() {
+        call("system.register", "['ann']");
+        call("system.revoke", "['ann']");
+        call("system.quorum.list", "{'limit':1}");
+        call("system.quorum.list", "{'status':'DECIDED'}");
         call("system.instances", "{'member':'alice','after':'alice/a'}");
-    }
-
-    private String signature(Signer signer, String parameters) {
-        byte[] statement = textOf("system.quorum.statement", "{" + parameters + "}", "/statement")
-                .getBytes(StandardCharsets.UTF_8);
-        return "'signature':'"
-                + SshSignature.sign(signer, "quorate-vote", statement).toText().replace("\n", "") + "'";
     }
 
     private void transactionsAndValues() {

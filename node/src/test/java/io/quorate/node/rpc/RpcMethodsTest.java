@@ -11,8 +11,6 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.crypto.ssh.SshPublicKey;
-import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
@@ -38,7 +36,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -796,6 +793,8 @@ class RpcMethodsTest {
                 List.of("system.quorum.commit", "['a', 'hidden', '" + "00".repeat(32) + "']"),
                 List.of("system.get_state", "['hidden', 'a']"),
                 List.of("system.get_state", "['listed']"),
+List.of("system.quorum.list", "{}"),
+List.of("system.instances", "{'member':'alice'}"),
                 List.of("rpc.discover", "[]"));
         OpenRpcSchemas schemas = new OpenRpcSchemas(rpc.result("rpc.discover", "[]"));
         Set<String> checked = new TreeSet<>();
@@ -808,38 +807,11 @@ class RpcMethodsTest {
             return result;
         };
         calls.forEach(call -> check.apply(call.get(0), call.get(1)));
-        callMethodsOfApprovals(check);
         assertThat(checked)
                 // Subscriptions need a WebSocket, rotations a keystore, and reveals have their own test.
                 .containsExactlyInAnyOrderElementsOf(schemas.names().stream()
                         .filter(name -> !Set.of("subscribe", "unsubscribe", "system.quorum.reveal", "node.rotateKey")
                                 .contains(name))
                         .toList());
-    }
-
-    private static void callMethodsOfApprovals(BiFunction<String, String, JsonNode> call) {
-        Signer ann = DevelopmentKeys.BOB.owner().signer();
-        UnaryOperator<String> signed = parameters -> {
-            String statement = call.apply("system.quorum.statement", "{" + parameters + "}")
-                    .get("statement")
-                    .textValue();
-            String signature = SshSignature.sign(ann, "quorate-vote", statement.getBytes(StandardCharsets.UTF_8))
-                    .toText();
-            return "{" + parameters + ",'signature':'" + signature.replace("\n", "") + "'}";
-        };
-        call.apply(
-                "system.register", "{'instanceId':'ann','sshKey':'" + SshPublicKey.ofEd25519(ann.publicKey()) + "'}");
-        for (String topic : List.of("alice/one", "alice/two")) {
-            call.apply("system.quorum.open", "{'decision':'" + topic + "','instances':['ann'],'request':{}}");
-            call.apply(
-                    "system.quorum.relay_vote",
-                    signed.apply("'instanceId':'ann','decision':'" + topic + "','value':'approve'"));
-        }
-        call.apply("system.quorum.relay_withdrawal", signed.apply("'instanceId':'ann','decision':'alice/one'"));
-        call.apply("system.quorum.withdraw", "['ann','alice/two','has left']");
-        call.apply("system.quorum.open", "{'decision':'alice/three','instances':['ann'],'request':{}}");
-        call.apply("system.quorum.cancel", "['alice/three']");
-        call.apply("system.quorum.list", "{'signed':true}");
-        call.apply("system.instances", "{'member':'alice'}");
     }
 }

@@ -110,7 +110,7 @@ class TokenScopesTest {
         assertThat(submits.containsAll(reads) && submits.removeAll(reads)).isTrue();
         assertThat(submits)
                 .containsExactly(
-                        "member.submit", "system.quorum.relay_vote", "system.quorum.relay_withdrawal", "tx.submit");
+                        "member.submit",  "tx.submit");
         Set<String> votes = allowedMethods("ci");
         assertThat(votes.containsAll(reads) && votes.removeAll(reads)).isTrue();
         assertThat(votes)

@@ -27,13 +27,11 @@ public final class BuiltInRpc implements ModuleRpc {
         InstanceCalls instances = new InstanceCalls(node, keys);
         CallerNames names = new CallerNames(node, keys.operator().publicKey());
         ChangedDecisions changes = new ChangedDecisions(reads);
-        StatementRelay relay = new StatementRelay(node, reads, calls, keys.operator());
         return List.of(
                 new RegisterMethods(node, reads, keys, calls, names),
                 new IdentityMethods(node, keys.operator().publicKey()),
                 new VoteMethods(instances, calls, names),
                 new DecisionMethods(instances, calls, keys.operator(), changes, gate, names),
-                new ApprovalMethods(node, reads, calls, keys.operator(), relay, changes, names),
                 new ListMethods(reads),
                 new StateMethods(node, reads, names),
                 new ValueMethods(reads, keys.operator(), calls, names));

@@ -4,7 +4,6 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.api.rpc.RequestJson;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signer;
@@ -103,10 +102,7 @@ final class DecisionMethods {
             Optional<Integer> minGroups,
 
             @Doc("how many votes for the value make a group count; default: 1") @Values(min = 1)
-            Optional<Integer> perGroup,
-
-            @Doc("what to approve, which makes it a signed decision; requires instances or groups, at most 100 in all")
-            Optional<RequestJson> request) {}
+            Optional<Integer> perGroup) {}
 
     private record InstanceId(
             @Values(min = 1, max = CommonFields.MAX_INSTANCE)
@@ -137,10 +133,7 @@ final class DecisionMethods {
         // Checks one parameter at a time, so that the error names the right one.
         String topic = names.requireTopic(opening.decision());
         var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
-        var unusedToo = Arguments.valid("instances", () -> QuorumCalls.open(topic, rules));
-        Operation operation = Arguments.valid(
-                "request",
-                () -> QuorumCalls.open(topic, rules, opening.request().map(RequestJson::toRequest)));
+        Operation operation = Arguments.valid("instances", () -> QuorumCalls.open(topic, rules));
         return calls.send(operator, operation, done -> done)
                 .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
     }

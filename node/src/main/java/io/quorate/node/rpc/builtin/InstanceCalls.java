@@ -27,14 +27,6 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
                     .with("code", QuorumFailures.INSTANCE_REVOKED.code())
                     .asException();
         }
-        if (registered.flatMap(found -> found.latest().ssh()).isPresent()) {
-            throw RpcError.of(
-                            ErrorCode.NO_INSTANCE_KEY,
-                            "instance \"" + instance
-                                    + "\" has an SSH key, which votes only in signed decisions: use quorate approve or quorate reject")
-                    .with("code", QuorumFailures.NOT_INSTANCE_OWNER.code())
-                    .asException();
-        }
         Optional<Signer> key = registered.flatMap(found -> keys.find(instance, found.key()));
         if (key.isPresent()) {
             return new SignedCalls.Ready(Optional.of(instance), key.get(), operation);

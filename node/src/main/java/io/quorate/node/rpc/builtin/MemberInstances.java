@@ -8,16 +8,12 @@ import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.members.MemberFailures;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
-import io.quorate.chain.module.InstanceKey;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.Role;
-import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.crypto.ssh.SshPublicKey;
-import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
@@ -26,7 +22,6 @@ import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.RejectionCode;
 import java.util.List;
@@ -71,21 +66,6 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                         true, name, key.key().address(), Optional.of(done.height()), Optional.of(done.id())));
     }
 
-    /** Registers an instance with an SSH key, unless the chain has it with that key. */
-    CompletableFuture<RpcAnswer<Registered>> register(String name, SshPublicKey key, boolean newKey, Caller caller)
-            throws RpcException {
-        PublicKey address = InstanceKey.addressOf(operatorsMember(name).getName(), key);
-        Optional<MemberInstance> known = MemberInstance.find(node.blocks().state(), name);
-        if (known.isPresent() && !newKey) {
-            requireSame(name, known.get(), Optional.of(address), Optional.empty());
-            return confirm(name, known.get(), caller);
-        }
-        return calls.send(
-                keys.operator(),
-                InstanceKeyRules.register(name, key),
-                done -> new Registered(true, name, address, Optional.of(done.height()), Optional.of(done.id())));
-    }
-
     /** An earlier registration is confirmed only once its block is durable. */
     private CompletableFuture<RpcAnswer<Registered>> confirm(String name, MemberInstance known, Caller caller) {
         return reads.read(
@@ -95,17 +75,12 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                 (state, asOf) -> new Registered(true, name, known.key(), Optional.empty(), Optional.empty()));
     }
 
-    /** @param named the key that the revocation names, if it is not for the instance's latest key */
-    CompletableFuture<RpcAnswer<Revoked>> revoke(String name, Optional<PublicKey> named, Operation revocation)
+    CompletableFuture<RpcAnswer<Revoked>> revoke(String name)
             throws RpcException {
         var unused = operatorsMember(name);
-        ReadableState state = node.blocks().state();
-        Optional<String> fingerprint = named.or(
-                        () -> MemberInstance.find(state, name).map(MemberInstance::key))
-                .flatMap(key -> InstanceKey.find(new TableReader(state), key.address()))
-                .map(key -> VoterKey.of(key).fingerprint());
+        
         return calls.send(
-                keys.operator(), revocation, done -> new Revoked(name, fingerprint, done.height(), done.id()));
+                keys.operator(), InstanceKeyRules.revoke(name), done -> new Revoked(name, done.height(), done.id()));
     }
 
     /** Refuses what the chain would refuse, before a key file is created for it. */

@@ -7,7 +7,6 @@ import io.quorate.api.rpc.BuiltInAnswers.Revoked;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
 import io.quorate.node.rpc.Arguments;
@@ -38,7 +37,7 @@ final class RegisterMethods {
 
     @RpcFunction(value = "system.register", errors = ErrorCode.STALE, signed = true, scope = Scope.ADMIN)
     @Doc(
-            "Registers an instance under a key that this node creates for it, under publicKey, or under sshKey. This node's operator key"
+            "Registers an instance under a key that this node creates for it, or under publicKey. This node's operator key"
                     + " signs. Idempotent without newKey.")
     CompletableFuture<RpcAnswer<Registered>> register(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
@@ -49,24 +48,13 @@ final class RegisterMethods {
             @Doc("the whole key of an instance that signs for itself; requires proof") Optional<PublicKey> publicKey,
             @Doc("that key's proof of possession, for this member and the role instance") Optional<Bytes> proof,
             @Doc("true gives a registered instance a new key, and revokes the old one") Optional<Boolean> newKey,
-            @Doc(
-                            "instead of publicKey: the line of an SSH public key, for a person who votes in signed decisions; it needs no proof and has no prefixes")
-                    @Values(min = 1, max = 8_192)
-                    Optional<String> sshKey,
+            
             Arguments call)
             throws RpcException {
         String name = CommonFields.instance(names, instanceId);
         if (publicKey.isPresent() != proof.isPresent()) {
             throw Arguments.invalid(
                     proof.isPresent() ? "publicKey" : "proof", "is missing: publicKey and proof go together");
-        }
-        if (sshKey.isPresent()) {
-            if (publicKey.isPresent() || !prefixes.orElse(List.of()).isEmpty()) {
-                throw Arguments.invalid(
-                        "sshKey", "cannot be combined with publicKey or prefixes, as it sends no transactions");
-            }
-            SshPublicKey key = Arguments.valid("sshKey", () -> SshPublicKey.parse(sshKey.get()));
-            return members.register(name, key, newKey.orElse(false), call.caller());
         }
         return members.register(
                 name,
@@ -81,23 +69,10 @@ final class RegisterMethods {
 
     @RpcFunction(value = "system.revoke", signed = true, scope = Scope.ADMIN)
     @Doc(
-            "Revokes the key of an instance of this node's member, signed by its operator key. The instance's votes stand, unless stolen is true.")
+            "Revokes the key of an instance of this node's member, signed by its operator key. The instance's votes stand.")
     CompletableFuture<RpcAnswer<Revoked>> revoke(
-            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
-            @Doc(
-                            "true also withdraws all votes that the key has signed in signed decisions; the key may be revoked already")
-                    Optional<Boolean> stolen,
-            @Doc("with stolen: the key or its address; required if the instance has had several keys")
-                    Optional<PublicKey> publicKey)
-            throws RpcException {
-        String name = CommonFields.instance(names, instanceId);
-        if (stolen.orElse(false)) {
-            return members.revoke(name, publicKey, InstanceKeyRules.revokeAsStolen(name, publicKey));
-        }
-        if (publicKey.isPresent()) {
-            throw Arguments.invalid("publicKey", "requires stolen");
-        }
-        return members.revoke(name, publicKey, InstanceKeyRules.revoke(name));
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId) throws RpcException {
+return members.revoke(CommonFields.instance(names, instanceId));
     }
 
     static void requireRunning(NodeService node) throws RpcException {

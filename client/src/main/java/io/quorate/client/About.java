@@ -1,8 +1,8 @@
 package io.quorate.client;
 
-import io.quorate.crypto.hash.Hash;
 import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.module.Table;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;

@@ -1,11 +1,12 @@
 package io.quorate.client;
 
-import java.time.Duration;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.proto.ApprovalsProto.Subject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import io.quorate.modules.proto.ApprovalsProto.Subject;
+
 /**
  * What a caller wants to be approved. Take none of it from the receipt: a node can send a genuine receipt of something
  * else. Immutable.
@@ -19,7 +20,14 @@ import io.quorate.modules.proto.ApprovalsProto.Subject;
  * @param auditTime the time at which the approval must have been valid, in place of {@code now}
  * @param acceptsOlderVersions whether the request may have been approved under a version before the pin
  */
-public record ApprovalQuery(Hash pin, String name, List<Subject> subjects, Instant now, Optional<Duration> maxAge, Optional<Instant> auditTime, boolean acceptsOlderVersions) {
+public record ApprovalQuery(
+        Hash pin,
+        String name,
+        List<Subject> subjects,
+        Instant now,
+        Optional<Duration> maxAge,
+        Optional<Instant> auditTime,
+        boolean acceptsOlderVersions) {
     public ApprovalQuery {
         subjects = List.copyOf(subjects);
     }

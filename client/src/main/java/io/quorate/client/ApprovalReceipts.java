@@ -1,20 +1,21 @@
 package io.quorate.client;
 
-import io.quorate.modules.approvals.ApprovalVerifier;
-import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockTime;
-import java.time.Duration;
-import io.quorate.protocol.types.Genesis;
-import java.time.Instant;
-import java.util.Optional;
-import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.api.receipt.ProvenTables;
-import io.quorate.protocol.types.Receipt;
+import io.quorate.client.ApprovalResult.Cause;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.client.ApprovalResult.Cause;
+import io.quorate.modules.approvals.ApprovalVerifier;
 import io.quorate.modules.approvals.ApprovalVerifier.Finding;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Receipt;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
 /**
  * Checks offline whether a receipt proves an approval (approvals.md, Verification). It verifies the signatures of the
  * approvers and of every amendment since the pin, so even all validators together cannot forge an approval. Malformed
@@ -55,10 +56,17 @@ public final class ApprovalReceipts {
             return new ApprovalResult.Unproven((Outcome.Unproven) outcome);
         }
         if (!(proof.claim() instanceof Receipt.Entries entries)) {
-            return new ApprovalResult.Refused(proof, Cause.INVALID, "the receipt is not that of a request", Optional.empty());
+            return new ApprovalResult.Refused(
+                    proof, Cause.INVALID, "the receipt is not that of a request", Optional.empty());
         }
-        Finding finding = new ApprovalVerifier(new ProvenTables(entries), scheme).verify(new ApprovalVerifier.Question(
-                query.pin(), query.name(), query.subjects(), blockTime(query.now()), blockTime(query.auditTime().orElse(query.now())), query.acceptsOlderVersions()));
+        Finding finding = new ApprovalVerifier(new ProvenTables(entries), scheme)
+                .verify(new ApprovalVerifier.Question(
+                        query.pin(),
+                        query.name(),
+                        query.subjects(),
+                        blockTime(query.now()),
+                        blockTime(query.auditTime().orElse(query.now())),
+                        query.acceptsOlderVersions()));
         ApprovalResult result = result(proof, finding);
         if (result instanceof ApprovalResult.Refused refused && refused.cause() == Cause.INVALID) {
             return result;
@@ -70,7 +78,11 @@ public final class ApprovalReceipts {
 
     private static ApprovalResult result(Outcome.Proven proof, Finding finding) {
         if (finding instanceof Finding.Refused refused) {
-            return new ApprovalResult.Refused(proof, Cause.valueOf(refused.cause().name()), refused.message(), refused.found().map(found -> judged(proof, found)));
+            return new ApprovalResult.Refused(
+                    proof,
+                    Cause.valueOf(refused.cause().name()),
+                    refused.message(),
+                    refused.found().map(found -> judged(proof, found)));
         }
         return judged(proof, (Finding.Judged) finding);
     }
@@ -83,7 +95,8 @@ public final class ApprovalReceipts {
         Instant time = Instant.ofEpochMilli(block.time().millis());
         Duration age = Duration.between(time, now);
         if (age.compareTo(maxAge) > 0) {
-            return Optional.of("the receipt is of " + time + ", which is more than " + maxAge.toSeconds() + " s ago: fetch a new one");
+            return Optional.of("the receipt is of " + time + ", which is more than " + maxAge.toSeconds()
+                    + " s ago: fetch a new one");
         }
         if (age.negated().compareTo(MAX_CLOCK_LEAD) > 0) {
             return Optional.of("the receipt is of " + time + ", which is in the future: check this machine's clock");

@@ -1,11 +1,12 @@
 package io.quorate.client;
 
 import io.quorate.modules.approvals.Attempt;
-import java.util.Locale;
-import java.util.Optional;
-import io.quorate.protocol.receipt.Outcome;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
+import io.quorate.protocol.receipt.Outcome;
+import java.util.Locale;
+import java.util.Optional;
+
 /** What a receipt says about a request. It is an approval only if {@link #isApproved} is true. */
 public sealed interface ApprovalResult {
     /** Whether the caller may use its subjects. */
@@ -33,7 +34,8 @@ public sealed interface ApprovalResult {
      *
      * @param reason a sentence for people
      */
-    record Refused(Outcome.Proven proof, Cause cause, String reason, Optional<Judged> shown) implements ApprovalResult {}
+    record Refused(Outcome.Proven proof, Cause cause, String reason, Optional<Judged> shown)
+            implements ApprovalResult {}
 
     /** The receipt proves nothing. */
     record Unproven(Outcome.Unproven refusal) implements ApprovalResult {

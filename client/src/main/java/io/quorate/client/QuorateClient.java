@@ -1,12 +1,10 @@
 package io.quorate.client;
 
-import io.quorate.api.approvals.ApprovalAnswers;
-import io.quorate.modules.proto.ApprovalsProto;
-import io.quorate.modules.statements.VoteSignature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.api.approvals.ApprovalAnswers;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.AsOf;
@@ -22,6 +20,8 @@ import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.modules.BuiltInModules;
+import io.quorate.modules.proto.ApprovalsProto;
+import io.quorate.modules.statements.VoteSignature;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -208,7 +208,9 @@ public record QuorateClient(RpcConnection connection) {
         } else if (about instanceof About.TableEntry entry) {
             parameters.put("table", entry.table()).put("key", entry.key());
         } else if (about instanceof About.Attempts attempts) {
-            parameters.put("policy", attempts.pin().toHex()).put(attempts.amendment() ? "amendment" : "request", attempts.name());
+            parameters
+                    .put("policy", attempts.pin().toHex())
+                    .put(attempts.amendment() ? "amendment" : "request", attempts.name());
         } else if (about instanceof About.PolicyHistory history) {
             parameters.put("policy", history.pin().toHex());
         } else if (about instanceof About.OfTransaction transaction) {
@@ -254,8 +256,12 @@ public record QuorateClient(RpcConnection connection) {
      *
      * @param call the statement's call without its signature: see {@link StatementCalls}
      */
-    public ApprovalAnswers.Sent relay(ApprovalsProto.Call call, VoteSignature signature) throws RpcErrorException, IOException, InterruptedException {
-        return call("approvals.relay", Json.object().put("signature", signature.toText()).set("call", ProtoJson.of(call)), ApprovalAnswers.Sent.class);
+    public ApprovalAnswers.Sent relay(ApprovalsProto.Call call, VoteSignature signature)
+            throws RpcErrorException, IOException, InterruptedException {
+        return call(
+                "approvals.relay",
+                Json.object().put("signature", signature.toText()).set("call", ProtoJson.of(call)),
+                ApprovalAnswers.Sent.class);
     }
 
     /** The schemas of the modules, as the node reports them. Take them from the genesis file if you have that. */

@@ -14,7 +14,6 @@ import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.modules.approvals.ApprovalsModule;
-import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumCalls;
@@ -67,7 +66,8 @@ public final class BuiltInModules {
                 KvCalls.check(decoded);
                 yield Operation.of(KvModule.NAME, decoded);
             }
-            case ApprovalsModule.NAME -> ApprovalsModule.operation(Encoding.decodeStrictly(ApprovalsModule.SCHEMA.call(), call));
+            case ApprovalsModule.NAME ->
+                ApprovalsModule.operation(Encoding.decodeStrictly(ApprovalsModule.SCHEMA.call(), call));
             case StakingCalls.MODULE -> Operation.of(StakingCalls.MODULE, StakingCalls.decode(call));
             case SubmitEvidence.MODULE -> SubmitEvidence.decode(call);
             case Members.MODULE -> Operation.of(Members.MODULE, Encoding.decodeStrictly(Members.SCHEMA.call(), call));

@@ -1,11 +1,12 @@
 package io.quorate.api.approvals;
 
-import io.quorate.crypto.hash.Hash;
-import java.util.HexFormat;
 import io.quorate.chain.module.Names;
-import java.util.Optional;
-import io.quorate.modules.approvals.PolicyState;
 import io.quorate.chain.module.StateReader;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.approvals.PolicyState;
+import java.util.HexFormat;
+import java.util.Optional;
+
 /**
  * Names a policy to a node, by a pin or as {@code MEMBER/NAME}. A name will do for a node, which trusts its own state. A
  * verifier always needs a pin. The constructor throws {@link IllegalArgumentException} if the text is neither.
@@ -14,7 +15,8 @@ public record PolicyReference(String text) {
     public PolicyReference {
         if (!isPin(text)) {
             if (!text.contains("/")) {
-                throw new IllegalArgumentException("expected a policy's pin, which has 64 hexadecimal digits, or its name, MEMBER/NAME");
+                throw new IllegalArgumentException(
+                        "expected a policy's pin, which has 64 hexadecimal digits, or its name, MEMBER/NAME");
             }
             Names.requireFull("a policy", text);
         }

@@ -1,17 +1,18 @@
 package io.quorate.api.approvals;
 
-import java.util.ArrayList;
-import io.quorate.modules.proto.ApprovalsProto.Group;
-import java.util.HexFormat;
+import io.quorate.api.text.Quoted;
 import io.quorate.modules.approvals.KeyHolder;
+import io.quorate.modules.approvals.PolicyVersion;
+import io.quorate.modules.proto.ApprovalsProto.Group;
+import io.quorate.modules.proto.ApprovalsProto.Version;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
-import io.quorate.modules.approvals.PolicyVersion;
-import java.util.function.Predicate;
-import io.quorate.api.text.Quoted;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import io.quorate.modules.proto.ApprovalsProto.Version;
+
 /** Describes a version of a policy to those who are asked to sign it. Stateless. */
 public final class VersionText {
     private VersionText() {}
@@ -24,8 +25,9 @@ public final class VersionText {
         Set<String> old = facts(before);
         Set<String> next = facts(after);
         return Stream.concat(
-                old.stream().filter(fact -> !next.contains(fact)).map(fact -> "- " + fact),
-                next.stream().filter(fact -> !old.contains(fact)).map(fact -> "+ " + fact)).toList();
+                        old.stream().filter(fact -> !next.contains(fact)).map(fact -> "- " + fact),
+                        next.stream().filter(fact -> !old.contains(fact)).map(fact -> "+ " + fact))
+                .toList();
     }
 
     private static Set<String> facts(PolicyVersion version) {
@@ -42,7 +44,10 @@ public final class VersionText {
             }
         }
         for (KeyHolder requester : version.requesters()) {
-            addKeys(facts, "requester " + Quoted.whole(requester.name()) + " of member " + requester.member(), requester);
+            addKeys(
+                    facts,
+                    "requester " + Quoted.whole(requester.name()) + " of member " + requester.member(),
+                    requester);
         }
         return facts;
     }
@@ -57,30 +62,41 @@ public final class VersionText {
                 "a request needs " + version.getMinGroups() + " of " + version.getGroupsCount() + " groups",
                 "an amendment needs " + version.getAmendmentGroups() + " of " + version.getGroupsCount() + " groups",
                 "a group needs " + version.getPerGroup() + " of its people",
-                version.getRequesterVotes() ? "people may vote on their own requests" : "people may not vote on their own requests");
+                version.getRequesterVotes()
+                        ? "people may vote on their own requests"
+                        : "people may not vote on their own requests");
     }
 
     /** Says whether one member or the loss of one key could block all amendments, after which the policy never changes. */
     public static List<String> warnings(PolicyVersion version) {
         List<String> warnings = new ArrayList<>();
-        List<String> members = version.people().map(KeyHolder::member).distinct()
-                .filter(member -> blocksAmendments(version, person -> person.member().equals(member))).toList();
+        List<String> members = version.people()
+                .map(KeyHolder::member)
+                .distinct()
+                .filter(member ->
+                        blocksAmendments(version, person -> person.member().equals(member)))
+                .toList();
         if (!members.isEmpty()) {
             warnings.add("each of these members can block all amendments alone: " + String.join(", ", members)
                     + ". Add a group of another member, or let an amendment need fewer groups");
         }
-        List<String> people = version.people().filter(person -> person.keys().size() == 1 && blocksAmendments(version, person::equals))
-                .map(person -> Quoted.whole(person.name())).toList();
+        List<String> people = version.people()
+                .filter(person -> person.keys().size() == 1 && blocksAmendments(version, person::equals))
+                .map(person -> Quoted.whole(person.name()))
+                .toList();
         if (!people.isEmpty()) {
-            warnings.add("if one of these people loses their only key, the policy can never be amended again: " + String.join(", ", people)
-                    + ". Give them a spare key, or add a person to their group");
+            warnings.add("if one of these people loses their only key, the policy can never be amended again: "
+                    + String.join(", ", people) + ". Give them a spare key, or add a person to their group");
         }
         return warnings;
     }
 
     private static boolean blocksAmendments(PolicyVersion version, Predicate<KeyHolder> isAbsent) {
         return version.groups().stream()
-                .filter(group -> group.stream().filter(isAbsent.negate()).count() >= version.message().getPerGroup())
-                .count() < version.message().getAmendmentGroups();
+                        .filter(group ->
+                                group.stream().filter(isAbsent.negate()).count()
+                                        >= version.message().getPerGroup())
+                        .count()
+                < version.message().getAmendmentGroups();
     }
 }

@@ -1,16 +1,17 @@
 package io.quorate.api.receipt;
 
+import com.google.protobuf.Message;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.module.StateReader;
+import io.quorate.chain.module.Table;
+import io.quorate.protocol.protobuf.StrictReader;
+import io.quorate.protocol.receipt.EntryNames.Reference;
+import io.quorate.protocol.types.Receipt;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import com.google.protobuf.Message;
 import java.util.Optional;
-import io.quorate.api.text.Quoted;
-import io.quorate.protocol.types.Receipt;
-import io.quorate.chain.module.StateReader;
-import io.quorate.protocol.protobuf.StrictReader;
-import io.quorate.chain.module.Table;
-import io.quorate.protocol.receipt.EntryNames.Reference;
+
 /**
  * The entries of a verified receipt as the tables of modules. An entry that the receipt lacks is unknown and not absent, so
  * reading it throws {@link IllegalArgumentException}. So does a value that is not in its canonical encoding, which two
@@ -33,7 +34,8 @@ public final class ProvenTables implements StateReader {
     }
 
     @Override
-    public <V extends Message> List<Map.Entry<String, V>> scanPrefix(Table<V> table, String prefix, String from, int limit) {
+    public <V extends Message> List<Map.Entry<String, V>> scanPrefix(
+            Table<V> table, String prefix, String from, int limit) {
         throw new IllegalArgumentException("a receipt cannot prove which keys a table has");
     }
 }

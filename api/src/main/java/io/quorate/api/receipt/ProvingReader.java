@@ -1,19 +1,20 @@
 package io.quorate.api.receipt;
 
-import java.util.function.Consumer;
+import com.google.protobuf.Message;
+import io.quorate.chain.module.StateReader;
+import io.quorate.chain.module.Table;
+import io.quorate.chain.store.TableKeys;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StateSnapshot;
+import io.quorate.protocol.receipt.EntryNames.Reference;
+import io.quorate.protocol.types.Receipt;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import com.google.protobuf.Message;
 import java.util.Optional;
-import io.quorate.protocol.types.Receipt;
-import io.quorate.protocol.port.StateKey;
-import io.quorate.chain.module.StateReader;
-import io.quorate.protocol.port.StateSnapshot;
-import io.quorate.chain.module.Table;
-import io.quorate.chain.store.TableKeys;
-import io.quorate.protocol.receipt.EntryNames.Reference;
+import java.util.function.Consumer;
+
 /** Reads the tables of a state, and keeps a proof of each entry that was read. Not thread-safe. */
 final class ProvingReader implements StateReader {
     /** Leaves room for the certificates in a receipt that an RPC answer can hold. */
@@ -53,12 +54,15 @@ final class ProvingReader implements StateReader {
     private Receipt.Entry prove(Table<?> table, String key) {
         StateKey stateKey = TableKeys.of(table, key);
         Receipt.Entry entry = new Receipt.Entry(table.toString(), key, state.get(stateKey), state.prove(stateKey));
-        bytes += stateKey.length() + entry.value().map(value -> value.length).orElse(0) + (long) Hash.SIZE * entry.proof().siblings().size();
+        bytes += stateKey.length()
+                + entry.value().map(value -> value.length).orElse(0)
+                + (long) Hash.SIZE * entry.proof().siblings().size();
         return entry;
     }
 
     @Override
-    public <V extends Message> List<Map.Entry<String, V>> scanPrefix(Table<V> table, String prefix, String from, int limit) {
+    public <V extends Message> List<Map.Entry<String, V>> scanPrefix(
+            Table<V> table, String prefix, String from, int limit) {
         throw new IllegalArgumentException("a receipt cannot prove which keys a table has");
     }
 }

@@ -1,9 +1,10 @@
 package io.quorate.modules.approvals;
 
 import com.google.protobuf.ByteString;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.chain.module.StateReader;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.ApprovalsProto.StoredVersion;
+
 /**
  * Says which entries the receipt of a policy has, by reading them. See approvals.md, Receipts. The choice depends on no time,
  * so it serves every verifier, whatever its clock says. Stateless.

@@ -1,7 +1,6 @@
 package io.quorate.modules.approvals;
 
 import com.google.protobuf.ByteString;
-import io.quorate.modules.proto.ApprovalsProto.Opening;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.Table;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
@@ -9,6 +8,7 @@ import io.quorate.modules.proto.ApprovalsProto.AttemptState;
 import io.quorate.modules.proto.ApprovalsProto.KeyState;
 import io.quorate.modules.proto.ApprovalsProto.Name;
 import io.quorate.modules.proto.ApprovalsProto.NameState;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Policy;
 import io.quorate.modules.proto.ApprovalsProto.RecentAttempts;
 import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
@@ -17,16 +17,18 @@ import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.proto.ApprovalsProto.Usage;
 import io.quorate.modules.statements.VoterKey;
 
-/** The tables of the module "approvals", and their keys. See policies.md, Tables. */
+/** The tables of the module "approvals", and their keys. See approvals.md, Tables. */
 public final class ApprovalTables {
     public static final Table<Policy> POLICIES = table("policies", Policy.getDefaultInstance());
     public static final Table<StoredVersion> VERSIONS = table("versions", StoredVersion.getDefaultInstance());
     public static final Table<KeyState> KEYS = table("keys", KeyState.getDefaultInstance());
-    public static final Table<NameState> NAMES = Table.sorted(ApprovalsModule.NAME, "names", NameState.getDefaultInstance());
+    public static final Table<NameState> NAMES =
+            Table.sorted(ApprovalsModule.NAME, "names", NameState.getDefaultInstance());
     public static final Table<StoredOpening> OPENINGS = table("openings", StoredOpening.getDefaultInstance());
     public static final Table<AttemptState> ATTEMPTS = table("attempts", AttemptState.getDefaultInstance());
     public static final Table<StoredVote> VOTES = table("votes", StoredVote.getDefaultInstance());
-    static final Table<AttemptId> DEADLINES = Table.sorted(ApprovalsModule.NAME, "deadlines", AttemptId.getDefaultInstance());
+    static final Table<AttemptId> DEADLINES =
+            Table.sorted(ApprovalsModule.NAME, "deadlines", AttemptId.getDefaultInstance());
     static final Table<RecentAttempts> RECENT = table("recent", RecentAttempts.getDefaultInstance());
     static final Table<Usage> USAGE = table("usage", Usage.getDefaultInstance());
 

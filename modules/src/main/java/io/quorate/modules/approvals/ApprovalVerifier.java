@@ -12,13 +12,11 @@ import io.quorate.modules.proto.ApprovalsProto.StoredVersion;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
-import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,7 +24,7 @@ import java.util.function.Predicate;
 
 /**
  * Judges a request from entries that a malicious quorum may have forged. It checks every signature, and the descent of the
- * request's version from the caller's pin. See policies.md, Verification. As thread-safe as its tables.
+ * request's version from the caller's pin. See approvals.md, Verification. As thread-safe as its tables.
  *
  * @param tables the entries. A reader that lacks the proof of an entry must throw {@link IllegalArgumentException}, and
  *     must not report the entry as absent
@@ -93,7 +91,8 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
     private Finding judge(Question question) {
         Optional<PolicyState> policy = PolicyState.byPin(tables, question.pin());
         if (policy.isEmpty()) {
-            return new Finding.Refused(Cause.UNKNOWN_PIN, "no version of a policy has this hash: check the pin and the chain");
+            return new Finding.Refused(
+                    Cause.UNKNOWN_PIN, "no version of a policy has this hash: check the pin and the chain");
         }
         Name name = policy.get().nameOf(question.name(), false);
         Optional<Attempt> standing = Verdicts.standing(tables, name, question.validAt());
@@ -108,8 +107,11 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
         requireAuthentic(question.pin(), name, attempt);
         Finding.Judged judged = new Finding.Judged(attempt, Verdicts.of(attempt, question.time(), question.validAt()));
         if (isRefusedAsOlder(attempt, question)) {
-            return new Finding.Refused(Cause.OLDER_VERSION,
-                    "the request was made under version " + attempt.version().message().getNumber() + " of the policy, which is older than the pin", Optional.of(judged));
+            return new Finding.Refused(
+                    Cause.OLDER_VERSION,
+                    "the request was made under version "
+                            + attempt.version().message().getNumber() + " of the policy, which is older than the pin",
+                    Optional.of(judged));
         }
         List<Subject> requested = attempt.opening().getRequest().getSubjectsList();
         Optional<String> difference = Subjects.difference(question.subjects(), requested);
@@ -124,7 +126,8 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
     }
 
     private boolean isOlder(Attempt attempt, ByteString pin) {
-        return attempt.version().message().getNumber() < PolicyState.stored(tables, pin).getVersion().getNumber();
+        return attempt.version().message().getNumber()
+                < PolicyState.stored(tables, pin).getVersion().getNumber();
     }
 
     /**
@@ -155,7 +158,8 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
      */
     public Optional<PolicyState> authenticPolicy(Hash pin) {
         Optional<PolicyState> policy = PolicyState.byPin(tables, pin);
-        policy.ifPresent(found -> found.versionsAfter(Formats.bytes(pin), found.currentHash()).forEach(this::requireInstalled));
+        policy.ifPresent(found ->
+                found.versionsAfter(Formats.bytes(pin), found.currentHash()).forEach(this::requireInstalled));
         return policy;
     }
 
@@ -185,7 +189,10 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
         requireSigned(attempt.stored().getSigned(), chain -> PolicyStatements.opening(chain, opening));
         for (StoredVote stored : attempt.votes()) {
             Formats.checkVote(stored.getVote());
-            Formats.require(attempt.voter(PolicyKeys.signerOf(stored.getSigned())).map(KeyHolder::name).equals(Optional.of(stored.getVote().getSigner())),
+            Formats.require(
+                    attempt.voter(PolicyKeys.signerOf(stored.getSigned()))
+                            .map(KeyHolder::name)
+                            .equals(Optional.of(stored.getVote().getSigner())),
                     "a vote is signed by a key that the policy does not list for its signer");
             requireSigned(stored.getSigned(), chain -> PolicyStatements.vote(chain, opening, stored.getVote()));
         }
@@ -196,7 +203,8 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
 
     /** A statement may name a chain from before a restart. The hash of its version binds it to the policy. */
     private void requireSigned(Signed signed, Function<ChainId, StatementText> statement) {
-        Formats.require(signed.getTime() >= 0 && signed.getTime() <= Openings.MAX_TIME, "a statement has an impossible time");
+        Formats.require(
+                signed.getTime() >= 0 && signed.getTime() <= Openings.MAX_TIME, "a statement has an impossible time");
         ChainId chain = new ChainId(Hash.of(signed.getChain().toByteArray()));
         Formats.require(
                 VoteSignature.of(signed.getSignature()).verifies(statement.apply(chain), scheme),

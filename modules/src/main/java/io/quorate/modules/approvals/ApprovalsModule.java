@@ -1,12 +1,12 @@
 package io.quorate.modules.approvals;
 
-import io.quorate.chain.module.Operation;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Names;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
 import io.quorate.modules.proto.ApprovalsProto.Call;
@@ -21,7 +21,7 @@ import io.quorate.modules.statements.VoteSignature;
 import java.time.Duration;
 import java.util.List;
 
-/** Keeps policies, and the requests and amendments that their people vote on. See policies.md. Thread-safe. */
+/** Keeps policies, and the requests and amendments that their people vote on. See approvals.md. Thread-safe. */
 public final class ApprovalsModule implements ChainModule<Settings, Call, Result, Query> {
     public static final String NAME = "approvals";
 
@@ -44,7 +44,8 @@ public final class ApprovalsModule implements ChainModule<Settings, Call, Result
                     ApprovalTables.OPENINGS,
                     ApprovalTables.ATTEMPTS,
                     ApprovalTables.VOTES,
-                    ApprovalTables.DEADLINES, ApprovalTables.RECENT,
+                    ApprovalTables.DEADLINES,
+                    ApprovalTables.RECENT,
                     ApprovalTables.USAGE)
             .withFailures(ApprovalFailures.all());
 

@@ -1,6 +1,5 @@
 package io.quorate.modules.approvals;
 
-import java.util.Collections;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.StateReader;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
@@ -15,7 +14,7 @@ import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoterKey;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -198,17 +197,21 @@ public final class Attempt {
 
     /** Whether a person's last statement has this choice, and its key was not reported as stolen since. */
     public boolean hasChosen(KeyHolder person, Choice choice) {
-        return keyOfStandingVote(person).filter(key -> voteOf(key).getVote().getChoice() == choice).isPresent();
+        return keyOfStandingVote(person)
+                .filter(key -> voteOf(key).getVote().getChoice() == choice)
+                .isPresent();
     }
 
     /** Whether the last statement of a key is the standing vote of a person who holds it. */
     public boolean stands(VoterKey key) {
-        return holdersOf(key).stream().anyMatch(person -> keyOfStandingVote(person).equals(Optional.of(key)));
+        return holdersOf(key).stream()
+                .anyMatch(person -> keyOfStandingVote(person).equals(Optional.of(key)));
     }
 
     /** Whether a key was reported as stolen after its last statement. */
     public boolean isStolenSinceVote(VoterKey key) {
-        return holdersOf(key).stream().anyMatch(person -> isStolenSince(voteOf(key).getSigned(), person, key));
+        return holdersOf(key).stream()
+                .anyMatch(person -> isStolenSince(voteOf(key).getSigned(), person, key));
     }
 
     /**

@@ -24,7 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** Opens, cancels and prunes attempts. See policies.md, Attempts. */
+/** Opens, cancels and prunes attempts. See approvals.md, Attempts. */
 final class AttemptRules {
     private static final Duration MAX_TIME_TO_DEADLINE = Duration.ofDays(366);
 
@@ -49,7 +49,8 @@ final class AttemptRules {
         if (!state.getArtifact().isEmpty() && !state.getArtifact().equals(Openings.artifact(opening))) {
             throw ApprovalFailures.OTHER_ARTIFACT.reject(name.getName());
         }
-        Optional<Attempt> existing = new PolicyState(context, name.getPolicy()).alreadyAskedFor(opening, context.time());
+        Optional<Attempt> existing =
+                new PolicyState(context, name.getPolicy()).alreadyAskedFor(opening, context.time());
         if (existing.isPresent()) {
             return Calls.result(context, existing.get());
         }
@@ -114,7 +115,7 @@ final class AttemptRules {
         Attempt attempt = new Attempt(context, stored.build());
         stored.setBytes(Prepayments.payForAttempt(context, attempt));
         context.put(ApprovalTables.OPENINGS, ApprovalTables.keyOf(opening.getId()), stored.build());
- context.put(ApprovalTables.DEADLINES, ApprovalTables.deadlineKeyOf(opening), opening.getId());
+        context.put(ApprovalTables.DEADLINES, ApprovalTables.deadlineKeyOf(opening), opening.getId());
         return attempt;
     }
 
@@ -170,7 +171,7 @@ final class AttemptRules {
         }
         context.delete(ApprovalTables.ATTEMPTS, ApprovalTables.keyOf(id));
         context.delete(ApprovalTables.OPENINGS, ApprovalTables.keyOf(id));
- context.delete(ApprovalTables.DEADLINES, ApprovalTables.deadlineKeyOf(attempt.opening()));
+        context.delete(ApprovalTables.DEADLINES, ApprovalTables.deadlineKeyOf(attempt.opening()));
         Prepayments.refund(context, attempt.stored());
         return id;
     }

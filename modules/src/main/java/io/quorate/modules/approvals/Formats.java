@@ -1,15 +1,15 @@
 package io.quorate.modules.approvals;
 
-import io.quorate.modules.proto.ApprovalsProto.Choice;
-import java.util.List;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.PlainText;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 
 /** The checks and encodings that versions, openings and votes share. The checks throw {@link IllegalArgumentException}. */
@@ -52,7 +52,9 @@ final class Formats {
     static void checkVote(Vote vote) {
         requireName("a signer", vote.getSigner(), MAX_PERSON_LENGTH);
         require(vote.getNumber() >= 1, "statements are numbered from 1");
-        require(List.of(Choice.APPROVE, Choice.REJECT, Choice.WITHDRAW).contains(vote.getChoice()), "a vote must approve, reject or withdraw");
+        require(
+                List.of(Choice.APPROVE, Choice.REJECT, Choice.WITHDRAW).contains(vote.getChoice()),
+                "a vote must approve, reject or withdraw");
         PlainText.requireLine("a comment", vote.getComment(), 0, MAX_COMMENT_BYTES);
     }
 

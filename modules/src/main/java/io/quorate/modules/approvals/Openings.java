@@ -12,7 +12,7 @@ import io.quorate.modules.statements.PlainText;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The form of what an attempt asks for. See policies.md, Openings. Stateless. */
+/** The form of what an attempt asks for. See approvals.md, Openings. Stateless. */
 public final class Openings {
     public static final int MAX_SUBJECTS = 256;
 

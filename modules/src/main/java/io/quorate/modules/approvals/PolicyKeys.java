@@ -39,10 +39,10 @@ public final class PolicyKeys {
     }
 
     /**
- * The key that has signed a stored statement.
- *
- * @throws IllegalArgumentException if its signature is missing or malformed
- */
+     * The key that has signed a stored statement.
+     *
+     * @throws IllegalArgumentException if its signature is missing or malformed
+     */
     public static VoterKey signerOf(Signed statement) {
         return VoteSignature.of(statement.getSignature()).key();
     }

@@ -1,24 +1,25 @@
 package io.quorate.modules.approvals;
 
-import java.util.ArrayList;
-import io.quorate.modules.proto.ApprovalsProto.AttemptId;
-import io.quorate.protocol.types.BlockTime;
 import com.google.protobuf.ByteString;
-import java.util.function.Consumer;
+import io.quorate.chain.module.StateReader;
+import io.quorate.chain.module.Table;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.KeyState;
-import java.util.List;
-import java.util.Map;
 import io.quorate.modules.proto.ApprovalsProto.Name;
 import io.quorate.modules.proto.ApprovalsProto.NameState;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import java.util.Optional;
-import io.quorate.chain.module.StateReader;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.StoredVersion;
-import java.util.stream.Stream;
-import io.quorate.chain.module.Table;
 import io.quorate.modules.statements.VoterKey;
+import io.quorate.protocol.types.BlockTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
 /**
  * Reads one policy from a state. It checks no signature: see {@link ApprovalVerifier}. As thread-safe as its tables. Its
  * methods throw {@link IllegalArgumentException} only if the state is forged or incomplete.
@@ -37,7 +38,8 @@ public record PolicyState(StateReader tables, String name) {
         if (tables.get(ApprovalTables.VERSIONS, pin.toHex()).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new PolicyState(tables, stored(tables, Formats.bytes(pin)).getVersion().getPolicy()));
+        return Optional.of(new PolicyState(
+                tables, stored(tables, Formats.bytes(pin)).getVersion().getPolicy()));
     }
 
     /** The policy with this name; empty if nobody has published one. */
@@ -47,7 +49,8 @@ public record PolicyState(StateReader tables, String name) {
 
     static StoredVersion stored(StateReader tables, ByteString hash) {
         StoredVersion stored = tables.getOrDefault(ApprovalTables.VERSIONS, Formats.hex(hash));
-        Formats.require(PolicyVersion.hash(stored.getVersion()).equals(hash), "a version is missing, or has another hash");
+        Formats.require(
+                PolicyVersion.hash(stored.getVersion()).equals(hash), "a version is missing, or has another hash");
         return stored;
     }
 
@@ -90,7 +93,11 @@ public record PolicyState(StateReader tables, String name) {
 
     /** The full name of one of the policy's requests or amendments. */
     public Name nameOf(String requestOrAmendment, boolean amendment) {
-        return Name.newBuilder().setPolicy(name).setName(requestOrAmendment).setAmendment(amendment).build();
+        return Name.newBuilder()
+                .setPolicy(name)
+                .setName(requestOrAmendment)
+                .setAmendment(amendment)
+                .build();
     }
 
     public NameState stateOf(Name name) {
@@ -105,7 +112,10 @@ public record PolicyState(StateReader tables, String name) {
     /** The last attempt that was ever approved, and then the last one of all. These alone can stand for the name. */
     public List<Attempt> latest(Name name) {
         NameState state = stateOf(name);
-        return Stream.of(state.getLastApproved(), state.getLastAttempt()).distinct().flatMap(number -> attempt(name, number).stream()).toList();
+        return Stream.of(state.getLastApproved(), state.getLastAttempt())
+                .distinct()
+                .flatMap(number -> attempt(name, number).stream())
+                .toList();
     }
 
     /** The last attempt of a name or, if that was pruned, the last one that was ever approved. */
@@ -134,7 +144,9 @@ public record PolicyState(StateReader tables, String name) {
      */
     public List<Name> names(Name prefix, String after, int limit) {
         String namespace = ApprovalTables.keyOf(nameOf("", prefix.getAmendment()));
-        return tables.scanPrefix(ApprovalTables.NAMES, ApprovalTables.keyOf(prefix), namespace + after + "\0", limit).stream()
+        return tables
+                .scanPrefix(ApprovalTables.NAMES, ApprovalTables.keyOf(prefix), namespace + after + "\0", limit)
+                .stream()
                 .map(entry -> nameOf(entry.getKey().substring(namespace.length()), prefix.getAmendment()))
                 .toList();
     }
@@ -147,22 +159,32 @@ public record PolicyState(StateReader tables, String name) {
      */
     public boolean waiting(BlockTime time, Consumer<Attempt> consumer) {
         ByteString version = currentHash();
-        List<String> signers = current().holders().map(KeyHolder::name).distinct()
-                .filter(signer -> !beforeDeadline(version, signer, time, 1).isEmpty()).toList();
+        List<String> signers = current()
+                .holders()
+                .map(KeyHolder::name)
+                .distinct()
+                .filter(signer -> !beforeDeadline(version, signer, time, 1).isEmpty())
+                .toList();
         boolean complete = true;
         for (String signer : signers) {
             int share = MAX_EXAMINED / signers.size();
             List<AttemptId> ids = beforeDeadline(version, signer, time, share + 1);
             complete &= ids.size() <= share;
-            ids.stream().limit(share).map(id -> Attempt.require(tables, id))
-                    .filter(attempt -> Verdicts.status(attempt, time) == Status.WAITING).forEach(consumer);
+            ids.stream()
+                    .limit(share)
+                    .map(id -> Attempt.require(tables, id))
+                    .filter(attempt -> Verdicts.status(attempt, time) == Status.WAITING)
+                    .forEach(consumer);
         }
         return complete;
     }
 
     private List<AttemptId> beforeDeadline(ByteString version, String signer, BlockTime time, int limit) {
         String prefix = ApprovalTables.deadlinePrefix(version, signer);
-        return tables.scanPrefix(ApprovalTables.DEADLINES, prefix, prefix + Table.sortable(time.millis() + 1), limit).stream()
-                .map(Map.Entry::getValue).toList();
+        return tables
+                .scanPrefix(ApprovalTables.DEADLINES, prefix, prefix + Table.sortable(time.millis() + 1), limit)
+                .stream()
+                .map(Map.Entry::getValue)
+                .toList();
     }
 }

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Locale;
 
 /**
- * Builds the texts that people sign. See policies.md, Statements. The arguments must be well-formed, or a part could pass
+ * Builds the texts that people sign. See approvals.md, Statements. The arguments must be well-formed, or a part could pass
  * for another line. Stateless.
  */
 public final class PolicyStatements {

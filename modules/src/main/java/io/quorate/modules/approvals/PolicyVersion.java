@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A well-formed version of a policy, with its keys decoded. See policies.md, Versions. Immutable. */
+/** A well-formed version of a policy, with its keys decoded. See approvals.md, Versions. Immutable. */
 public final class PolicyVersion {
     /** Maximum number of people, and of requesters. */
     public static final int MAX_PEOPLE = 100;
@@ -128,8 +128,8 @@ public final class PolicyVersion {
     }
 
     public Hash pin() {
- return Hash.of(hash(message).toByteArray());
-}
+        return Hash.of(hash(message).toByteArray());
+    }
 
     public Version message() {
         return message;

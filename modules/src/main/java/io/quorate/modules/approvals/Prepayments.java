@@ -8,7 +8,7 @@ import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
 import io.quorate.modules.proto.ApprovalsProto.Usage;
 import io.quorate.modules.statements.VoterKey;
 
-/** What a member pays in advance, so that no later vote needs a quota and no objection a budget. See policies.md, Costs. */
+/** What a member pays in advance, so that no later vote needs a quota and no objection a budget. See approvals.md, Costs. */
 final class Prepayments {
     /** At least the length of the names, numbers and comment in a call, in its entries, or in its result and event. */
     private static final int RECORD_BYTES = 1_024;
@@ -22,7 +22,9 @@ final class Prepayments {
 
     /** Pays for an attempt with its entry among the deadlines, all its votes and its cancellation. Returns the bytes that it takes of the quota. */
     static long payForAttempt(CallContext context, Attempt attempt) {
-        long bytes = attempt.stored().getSerializedSize() + RECORD_BYTES + payForStatements(context, 1, POST_QUANTUM_SIGNATURE_BYTES);
+        long bytes = attempt.stored().getSerializedSize()
+                + RECORD_BYTES
+                + payForStatements(context, 1, POST_QUANTUM_SIGNATURE_BYTES);
         for (VoterKey key : attempt.votingKeys()) {
             bytes += payForStatements(
                     context,

@@ -10,7 +10,7 @@ import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
 import java.util.Optional;
 
-/** Revokes keys, and lifts revocations. Neither touches an attempt. See policies.md, Revocations. */
+/** Revokes keys, and lifts revocations. Neither touches an attempt. See approvals.md, Revocations. */
 final class RevocationRules {
     private RevocationRules() {}
 

@@ -1,20 +1,21 @@
 package io.quorate.modules.approvals;
 
+import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.Names;
+import io.quorate.chain.module.StateReader;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Cast;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
-import io.quorate.chain.module.Identifiers;
 import io.quorate.modules.proto.ApprovalsProto.Lift;
-import io.quorate.chain.module.Names;
 import io.quorate.modules.proto.ApprovalsProto.Open;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.chain.module.StateReader;
-import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
+import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
+import io.quorate.protocol.types.ChainId;
+
 /**
  * Relates the calls that carry a signed statement to that statement. A client builds such a call without its signature, has
  * the statement signed, and adds the signature. Stateless.
@@ -29,7 +30,9 @@ public final class StatementCalls {
     /** An approval, a rejection or a withdrawal. */
     public static Call.Builder vote(AttemptId attempt, Vote vote) {
         Cast.Builder cast = Cast.newBuilder().setAttempt(attempt).setVote(vote);
-        return vote.getChoice() == Choice.APPROVE ? Call.newBuilder().setApprove(cast) : Call.newBuilder().setOppose(cast);
+        return vote.getChoice() == Choice.APPROVE
+                ? Call.newBuilder().setApprove(cast)
+                : Call.newBuilder().setOppose(cast);
     }
 
     /**
@@ -63,7 +66,9 @@ public final class StatementCalls {
             }
             case APPROVE -> vote(chain, tables, call.getApprove());
             case OPPOSE -> vote(chain, tables, call.getOppose());
-            case CANCEL -> PolicyStatements.cancellation(chain, opening(tables, call.getCancel().getAttempt()));
+            case CANCEL ->
+                PolicyStatements.cancellation(
+                        chain, opening(tables, call.getCancel().getAttempt()));
             case LIFT -> lift(chain, tables, call.getLift());
             default -> throw withoutStatement();
         };
@@ -78,14 +83,17 @@ public final class StatementCalls {
         Names.requireFull("a policy", lift.getPolicy());
         Identifiers.require("the name of a member", lift.getMember());
         VoterKey key = PolicyKeys.decode(lift.getKey());
-        long revocation = new PolicyState(tables, lift.getPolicy()).stateOf(lift.getMember(), key).getRevocation();
+        long revocation = new PolicyState(tables, lift.getPolicy())
+                .stateOf(lift.getMember(), key)
+                .getRevocation();
         Formats.require(revocation != 0, "the key " + key.fingerprint() + " is not revoked");
         return PolicyStatements.lift(chain, lift.getPolicy(), lift.getMember(), key, revocation);
     }
 
     private static Opening opening(StateReader tables, AttemptId id) {
         return tables.get(ApprovalTables.OPENINGS, ApprovalTables.keyOf(id))
-                .orElseThrow(() -> new IllegalArgumentException("the attempt was never opened, or was pruned")).getOpening();
+                .orElseThrow(() -> new IllegalArgumentException("the attempt was never opened, or was pruned"))
+                .getOpening();
     }
 
     private static IllegalArgumentException withoutStatement() {

@@ -1,9 +1,10 @@
 package io.quorate.modules.approvals;
 
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.proto.ApprovalsProto.Subject;
 import java.util.List;
 import java.util.Optional;
-import io.quorate.modules.proto.ApprovalsProto.Subject;
+
 /** Makes and compares the subjects of requests. Stateless. */
 public final class Subjects {
     private Subjects() {}
@@ -15,7 +16,10 @@ public final class Subjects {
      */
     public static Subject of(String name, Hash sha256) {
         Openings.checkPath(name);
-        return Subject.newBuilder().setName(name).setSha256(Formats.bytes(sha256)).build();
+        return Subject.newBuilder()
+                .setName(name)
+                .setSha256(Formats.bytes(sha256))
+                .build();
     }
 
     /**
@@ -26,18 +30,26 @@ public final class Subjects {
         if (given.isEmpty() && !requested.isEmpty()) {
             return Optional.of("the request has subjects, and none was given to compare them with");
         }
-        return given.stream().filter(subject -> !requested.contains(subject)).findFirst().map(subject -> describe(subject, requested));
+        return given.stream()
+                .filter(subject -> !requested.contains(subject))
+                .findFirst()
+                .map(subject -> describe(subject, requested));
     }
 
     private static String describe(Subject given, List<Subject> requested) {
         String name = quoted(given);
         for (Subject other : requested) {
             if (other.getName().equals(given.getName())) {
-                return name + " has the digest sha256:" + Formats.hex(given.getSha256()) + ", but the request is for sha256:" + Formats.hex(other.getSha256());
+                return name + " has the digest sha256:" + Formats.hex(given.getSha256())
+                        + ", but the request is for sha256:" + Formats.hex(other.getSha256());
             }
         }
-        return name + " is not a subject of the request" + requested.stream().filter(other -> other.getSha256().equals(given.getSha256()))
-                .findFirst().map(other -> ", but has the digest of " + quoted(other) + ": give it under that name").orElse("");
+        return name + " is not a subject of the request"
+                + requested.stream()
+                        .filter(other -> other.getSha256().equals(given.getSha256()))
+                        .findFirst()
+                        .map(other -> ", but has the digest of " + quoted(other) + ": give it under that name")
+                        .orElse("");
     }
 
     /** A name is printable ASCII without backslashes, so only its quotes need escaping. */

@@ -1,6 +1,5 @@
 package io.quorate.modules.approvals;
 
-import java.util.ArrayList;
 import io.quorate.chain.module.StateReader;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Lapse;
@@ -11,13 +10,12 @@ import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.types.BlockTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The one function that gives the status of an attempt. See policies.md, Status. Stateless. */
+/** The one function that gives the status of an attempt. See approvals.md, Status. Stateless. */
 public final class Verdicts {
     private Verdicts() {}
 
@@ -34,7 +32,11 @@ public final class Verdicts {
             verdict.setLapse(endOfApprovals(attempt, time).orElse(Lapse.TOO_FEW_KEYS));
         } else if ((status == Status.WAITING || status == Status.REJECTED)
                 && endOfApprovals(attempt, time).isEmpty()) {
-            verdict.addAllMissing(missing(attempt).stream().map(KeyHolder::name).distinct().sorted().toList());
+            verdict.addAllMissing(missing(attempt).stream()
+                    .map(KeyHolder::name)
+                    .distinct()
+                    .sorted()
+                    .toList());
         }
         return verdict.build();
     }
@@ -104,7 +106,9 @@ public final class Verdicts {
 
     /** The number of groups that an attempt needs under one of its versions. */
     public static int neededGroups(Attempt attempt, PolicyVersion version) {
-        return attempt.isAmendment() ? version.message().getAmendmentGroups() : version.message().getMinGroups();
+        return attempt.isAmendment()
+                ? version.message().getAmendmentGroups()
+                : version.message().getMinGroups();
     }
 
     /** The number of groups of one of an attempt's versions in which enough approvals stand. */
@@ -113,7 +117,9 @@ public final class Verdicts {
     }
 
     private static long groupsWithEnough(Attempt attempt, PolicyVersion version, Predicate<KeyHolder> counts) {
-        return version.groups().stream().filter(group -> hasEnough(version, group, counts.and(attempt::hasVote))).count();
+        return version.groups().stream()
+                .filter(group -> hasEnough(version, group, counts.and(attempt::hasVote)))
+                .count();
     }
 
     /**
@@ -124,7 +130,9 @@ public final class Verdicts {
         if (verdict.getStatus() != Status.WAITING) {
             return List.of();
         }
-        return missing(attempt).stream().filter(person -> !attempt.hasChosen(person, Choice.REJECT)).toList();
+        return missing(attempt).stream()
+                .filter(person -> !attempt.hasChosen(person, Choice.REJECT))
+                .toList();
     }
 
     private static boolean hasEnough(PolicyVersion version, List<KeyHolder> group, Predicate<KeyHolder> counts) {

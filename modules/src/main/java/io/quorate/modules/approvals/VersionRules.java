@@ -9,7 +9,7 @@ import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.statements.VoterKey;
 import java.util.Optional;
 
-/** Publishes and installs versions. See policies.md, Versions and Amendments. */
+/** Publishes and installs versions. See approvals.md, Versions and Amendments. */
 final class VersionRules {
     private VersionRules() {}
 

@@ -11,10 +11,9 @@ import io.quorate.modules.proto.ApprovalsProto.Verdict;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
-import java.util.List;
 import java.util.Optional;
 
-/** Executes approvals, rejections and withdrawals. See policies.md, Votes. */
+/** Executes approvals, rejections and withdrawals. See approvals.md, Votes. */
 final class VotingRules {
     private VotingRules() {}
 
@@ -54,7 +53,8 @@ final class VotingRules {
     }
 
     private static void requireVoter(Attempt attempt, Vote vote, VoterKey key) {
-        KeyHolder voter = attempt.voter(key).filter(person -> person.name().equals(vote.getSigner()))
+        KeyHolder voter = attempt.voter(key)
+                .filter(person -> person.name().equals(vote.getSigner()))
                 .orElseThrow(() -> ApprovalFailures.NOT_VOTER.reject(key.fingerprint(), vote.getSigner()));
         if (!attempt.hasVote(voter)) {
             throw ApprovalFailures.OWN_REQUEST.reject(vote.getSigner());
@@ -66,8 +66,7 @@ final class VotingRules {
 
     /** Otherwise a revoked key could undo what its holder has since signed with another key. */
     private static boolean hasStandingVote(Attempt attempt, VoterKey key) {
-        return attempt.voteOf(key).getVote().getChoice() != Choice.WITHDRAW
-                && attempt.stands(key);
+        return attempt.voteOf(key).getVote().getChoice() != Choice.WITHDRAW && attempt.stands(key);
     }
 
     private static void requireNextNumber(Attempt attempt, Vote vote, VoterKey key) {

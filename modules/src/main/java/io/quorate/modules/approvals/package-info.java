@@ -1,5 +1,5 @@
 /**
- * The module "approvals": policies that live on the chain, and the attempts that they judge. See policies.md.
+ * The module "approvals": policies that live on the chain, and the attempts that they judge. See approvals.md.
  *
  * <p>Invariant: no status is stored. {@code Verdicts} computes it, for the module's own rules and for every reader.
  *

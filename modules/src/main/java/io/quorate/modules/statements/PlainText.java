@@ -42,7 +42,10 @@ public final class PlainText {
 
     /** Gives a text from any system the form that {@link #requireLines} accepts: line feeds, and four spaces for a tab. */
     public static String normalizeLines(String text) {
-        return text.replace("\r\n", "\n").replace('\r', '\n').replace("\t", "    ").replaceAll("\n+$", "");
+        return text.replace("\r\n", "\n")
+                .replace('\r', '\n')
+                .replace("\t", "    ")
+                .replaceAll("\n+$", "");
     }
 
     /** As {@link #normalizeLines}, for {@link #requireLine}: line ends become spaces. */

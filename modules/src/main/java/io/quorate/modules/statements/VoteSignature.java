@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The signature of a {@link StatementText}, with its public key (approvals.md, Signatures). Immutable. */
+/** The signature of a {@link StatementText}, with its public key (approvals.md, Keys and signatures). Immutable. */
 public sealed interface VoteSignature {
     /** The namespace of SSH signatures of statements: {@code ssh-keygen -Y sign -n quorate-vote}. */
     String NAMESPACE = "quorate-vote";

@@ -14,7 +14,7 @@ import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Version;
 import org.junit.jupiter.api.Test;
 
-/** policies.md, Versions and Amendments. */
+/** approvals.md, Versions and Amendments. */
 class AmendmentsTest {
     private final PolicyChain chain = new PolicyChain();
 

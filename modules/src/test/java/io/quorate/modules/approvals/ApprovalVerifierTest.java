@@ -28,7 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** policies.md, Verification. A malicious quorum can write any entry, but holds only the keys of mal and max. */
+/** approvals.md, Verification. A malicious quorum can write any entry, but holds only the keys of mal and max. */
 class ApprovalVerifierTest {
     private final PolicyChain chain = new PolicyChain();
     private final Version first = chain.current();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** policies.md, Attempts. */
+/** approvals.md, Attempts. */
 class AttemptsTest {
     private final PolicyChain chain = new PolicyChain();
 

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** policies.md, Costs. */
+/** approvals.md, Costs. */
 class CostsTest {
     private static final Settings DEFAULTS = ApprovalsModule.SCHEMA.settings();
 

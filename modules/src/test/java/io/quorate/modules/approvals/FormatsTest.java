@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** policies.md, Versions, Openings and Statements. */
+/** approvals.md, Versions, Openings and Statements. */
 class FormatsTest {
     private final PolicyChain chain = new PolicyChain();
 

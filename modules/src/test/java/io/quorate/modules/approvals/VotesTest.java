@@ -16,7 +16,7 @@ import io.quorate.protocol.types.ChainId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** policies.md, Votes and Revocations. */
+/** approvals.md, Votes and Revocations. */
 class VotesTest {
     private final PolicyChain chain = new PolicyChain();
     private final Opening release = chain.open(chain.request("release-1", "app"));

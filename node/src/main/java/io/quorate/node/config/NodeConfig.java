@@ -169,7 +169,8 @@ public record NodeConfig(
      */
     public record Rpc(
             InetSocketAddress listen,
-            int votesPerMinute, List<PolicyReference> policies,
+            int votesPerMinute,
+            List<PolicyReference> policies,
             Optional<TlsPaths> tls,
             boolean behindProxy,
             boolean isPublic,
@@ -244,7 +245,8 @@ public record NodeConfig(
                 signer(settings, identity, problems));
         Rpc rpc = new Rpc(
                 listen(settings.get(Setting.RPC_EXTERNAL), settings.get(Setting.RPC_PORT)),
-                settings.get(Setting.VOTES_PER_MINUTE), policies(settings, problems),
+                settings.get(Setting.VOTES_PER_MINUTE),
+                policies(settings, problems),
                 tls(settings, problems),
                 settings.get(Setting.RPC_BEHIND_PROXY),
                 settings.get(Setting.RPC_PUBLIC),

@@ -18,7 +18,7 @@ import io.quorate.node.log.StartupLog;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.builtin.InstanceKeys;
-import io.quorate.node.rpc.builtin.WaitingRequestReader;
+import io.quorate.node.rpc.builtin.PinnedRequests;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.Node;
 import java.io.IOException;
@@ -86,8 +86,8 @@ public final class Servers implements AutoCloseable {
             MetricsServer metrics = metrics(config.metrics(), node);
             opened.push(metrics);
             LOG.info("serving metrics on {}/metrics", url(metrics.address()));
-            node.reportWaiting(new WaitingRequestReader(
-                    node, node.keys().operator().publicKey(), WaitingRequestReader.MAX_VOTES)::read);
+            node.reportWaiting(new PinnedRequests(
+                    node, node.keys().operator().publicKey(), config.rpc().policies())::read);
             return new Servers(node, rpc, metrics, access);
         } catch (RuntimeException e) {
             opened.forEach(Servers::closeQuietly);
@@ -115,7 +115,8 @@ public final class Servers implements AutoCloseable {
 
     private static RpcConfig settings(NodeConfig.Rpc rpc, MemoryBudget memory) {
         return RpcConfig.at(rpc.listen())
-                .withVotesPerMinute(rpc.votesPerMinute()).withPolicies(rpc.policies())
+                .withVotesPerMinute(rpc.votesPerMinute())
+                .withPolicies(rpc.policies())
                 .withHttp(HttpLimits.DEFAULT.within(memory).withConnections(OpenFiles.connections(rpc.connections())));
     }
 

@@ -2,9 +2,10 @@ package io.quorate.node.health;
 
 import io.quorate.api.approvals.AttemptSummary;
 import io.quorate.protocol.types.BlockTime;
-import java.util.Comparator;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+
 /**
  * The requests and amendments of the pinned policies that wait for a person of this node's member (monitor.md, Requests that
  * wait).
@@ -34,7 +35,8 @@ public record WaitingRequests(List<Request> requests, List<String> unknownPins, 
     /** For how long the oldest request has been open; zero if none waits. */
     public Duration longestWait() {
         return requests.stream()
-                .map(request -> Duration.ofMillis(Math.max(0, now.millis() - request.attempt().openedMillis().millis())))
+                .map(request -> Duration.ofMillis(Math.max(
+                        0, now.millis() - request.attempt().openedMillis().millis())))
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }

@@ -1,18 +1,19 @@
 package io.quorate.node.log;
 
 import io.quorate.api.approvals.AttemptSummary;
-import java.util.stream.Collectors;
+import io.quorate.api.text.Quoted;
+import io.quorate.node.health.WaitingRequests;
 import java.time.Duration;
-import java.util.HashMap;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.function.LongSupplier;
-import java.util.Map;
-import io.quorate.api.text.Quoted;
-import java.util.Set;
-import io.quorate.node.health.WaitingRequests;
+
 /**
  * Logs each request or amendment whenever it begins to wait for this node's member, and once more after each start of the
  * node (monitor.md, Requests that wait). Not thread-safe.
@@ -42,16 +43,23 @@ public final class RequestLog {
         for (WaitingRequests.Request request : waiting.requests()) {
             AttemptSummary attempt = request.attempt();
             String signer = Quoted.of(attempt.signer()) + " under policy " + attempt.policy();
-            if (!known.contains(describe(attempt)) && limits.computeIfAbsent(signer, this::newLimit).shouldWarn()) {
+            if (!known.contains(describe(attempt))
+                    && limits.computeIfAbsent(signer, this::newLimit).shouldWarn()) {
                 write(request);
             }
         }
-        known = waiting.requests().stream().map(request -> describe(request.attempt())).collect(Collectors.toSet());
+        known = waiting.requests().stream()
+                .map(request -> describe(request.attempt()))
+                .collect(Collectors.toSet());
         if (!waiting.complete() && warnings.isDue("incomplete")) {
-            LOG.warn("a signer of a pinned policy has too many open attempts to examine them all, so some that wait may be missing from the log and the metrics: {} shows the others", LIST);
+            LOG.warn(
+                    "a signer of a pinned policy has too many open attempts to examine them all, so some that wait may be missing from the log and the metrics: {} shows the others",
+                    LIST);
         }
         if (!waiting.unknownPins().isEmpty() && warnings.isDue("unknown")) {
-            LOG.warn("the chain has no policy {}: publish it, or correct the setting policies", String.join(" and no policy ", waiting.unknownPins()));
+            LOG.warn(
+                    "the chain has no policy {}: publish it, or correct the setting policies",
+                    String.join(" and no policy ", waiting.unknownPins()));
         }
     }
 
@@ -60,13 +68,18 @@ public final class RequestLog {
     }
 
     private static String describe(AttemptSummary attempt) {
-        return (attempt.amendment() ? "amendment " : "request ") + Quoted.of(attempt.name()) + " (attempt " + attempt.attempt() + ") of policy " + attempt.policy();
+        return (attempt.amendment() ? "amendment " : "request ") + Quoted.of(attempt.name()) + " (attempt "
+                + attempt.attempt() + ") of policy " + attempt.policy();
     }
 
     /** The commands do not contain the name, because somebody may paste them into a shell. */
     private static void write(WaitingRequests.Request request) {
-        LOG.info("{} waits for a vote of {}, until {}: open the dashboard, or run {} and then quorate approve or quorate reject",
-                describe(request.attempt()), names(request.people()), Instant.ofEpochMilli(request.attempt().deadlineMillis().millis()), LIST);
+        LOG.info(
+                "{} waits for a vote of {}, until {}: open the dashboard, or run {} and then quorate approve or quorate reject",
+                describe(request.attempt()),
+                names(request.people()),
+                Instant.ofEpochMilli(request.attempt().deadlineMillis().millis()),
+                LIST);
     }
 
     private static String names(List<String> people) {

@@ -1,12 +1,12 @@
 package io.quorate.node.rpc;
 
-import java.util.List;
 import io.quorate.api.approvals.PolicyReference;
 import io.quorate.network.http.HttpLimits;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,10 +27,12 @@ public record RpcConfig(
         Calls calls,
         Access access,
         int votesPerMinute,
-        Subscriptions subscriptions, List<PolicyReference> policies) {
+        Subscriptions subscriptions,
+        List<PolicyReference> policies) {
     /** The defaults of limits.md and ledger.md, with this address. */
     public static RpcConfig at(InetSocketAddress bind) {
-        return new RpcConfig(bind, HttpLimits.DEFAULT, Calls.DEFAULT, Access.development(), 50, Subscriptions.DEFAULT, List.of());
+        return new RpcConfig(
+                bind, HttpLimits.DEFAULT, Calls.DEFAULT, Access.development(), 50, Subscriptions.DEFAULT, List.of());
     }
 
     /**

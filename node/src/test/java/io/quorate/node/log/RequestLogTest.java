@@ -3,6 +3,7 @@ package io.quorate.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import io.quorate.api.approvals.AttemptSummary;
 import io.quorate.network.LogCapture;
 import io.quorate.node.health.WaitingRequests;
 import io.quorate.node.health.WaitingRequests.Request;
@@ -29,43 +30,79 @@ class RequestLogTest {
         captured.close();
     }
 
-    private static Request request(String opener, String name) {
-        return new Request(opener + "/" + name, opener, NOW, Optional.empty(), List.of("acme/ann"));
+    private static Request request(String signer, String name) {
+        return request(signer, name, 1, List.of("acme/ann"));
+    }
+
+    private static Request request(String signer, String name, int attempt, List<String> people) {
+        return new Request(
+                new AttemptSummary(
+                        "bank/releases",
+                        name,
+                        false,
+                        attempt,
+                        "WAITING",
+                        Optional.empty(),
+                        "",
+                        people,
+                        signer,
+                        NOW,
+                        new BlockTime(86_400_000),
+                        ""),
+                people);
     }
 
     private void report(List<Request> requests) {
-        log.report(new WaitingRequests(requests, true, NOW));
+        log.report(new WaitingRequests(requests, List.of(), true, NOW));
     }
 
     @Test
-    void aRequestIsLoggedOnceWithItsInstancesAndDeadline() {
+    void aRequestIsLoggedOnceWithItsPeopleAndDeadline() {
         List<String> seven =
                 IntStream.rangeClosed(1, 7).mapToObj(number -> "acme/" + number).toList();
-        Request request = new Request("bank/v2", "bank", NOW, Optional.of(new BlockTime(86_400_500)), seven);
+        Request request = request("ci", "v2", 1, seven);
 
         report(List.of(request));
         report(List.of(request));
 
         assertThat(captured.lines())
                 .containsExactly(
-                        "request \"bank/v2\" of member bank waits for a vote of acme/1, acme/2, acme/3, acme/4,"
-                                + " acme/5 and 2 more, until 1970-01-02T00:00:00Z: open the dashboard, or run quorate decision"
+                        "request \"v2\" (attempt 1) of policy bank/releases waits for a vote of \"acme/1\", \"acme/2\", \"acme/3\", \"acme/4\","
+                                + " \"acme/5\" and 2 more, until 1970-01-02T00:00:00Z: open the dashboard, or run quorate approval"
                                 + " list --waiting and then quorate approve or quorate reject");
     }
 
     @Test
-    void aTopicCannotPassForAPartOfTheLine() {
+    void aRequestThatWaitsAgainAndItsNextAttemptAreLoggedAnew() {
+        report(List.of(request("ci", "v2")));
+        report(List.of());
+        report(List.of(request("ci", "v2")));
+        report(List.of(request("ci", "v2", 2, List.of("acme/ann"))));
+
+        assertThat(captured.lines()).hasSize(3).last().asString().contains("(attempt 2)");
+    }
+
+    @Test
+    void aPinThatMatchesNoPolicyIsReported() {
+        log.report(new WaitingRequests(List.of(), List.of("bank/relaeses"), true, NOW));
+
+        assertThat(captured.lines())
+                .containsExactly("the chain has no policy bank/relaeses: publish it, or correct the setting policies");
+    }
+
+    @Test
+    void aNameCannotPassForAPartOfTheLine() {
         report(List.of(request("evil", "x\" is fine: run $(reboot)")));
 
         assertThat(captured.lines())
                 .singleElement()
                 .asString()
-                .startsWith("request \"evil/x\\\" is fine: run $(reboot)\" of member evil waits")
+                .startsWith("request \"x\\\" is fine: run $(reboot)\" (attempt 1) of policy bank/releases waits")
                 .containsOnlyOnce("reboot");
     }
 
     @Test
-    void aFloodIsSummarizedAndDoesNotHideAnotherMembersRequest() {
+    void aFloodIsSummarizedAndDoesNotHideAnotherSignersRequest() {
         List<Request> requests = new ArrayList<>();
         IntStream.range(0, 5_000).forEach(number -> requests.add(request("evil", "spam-" + number)));
         requests.add(request("bank", "v2"));
@@ -76,18 +113,19 @@ class RequestLogTest {
 
         assertThat(captured.lines())
                 .hasSize(LogRateLimit.MAX_PER_MINUTE + 2)
-                .anyMatch(line -> line.startsWith("request \"bank/v2\""))
-                .endsWith("a request of member evil began to wait 4940 more times in the last minute;"
-                        + " quorate decision list --waiting shows them");
+                .anyMatch(line -> line.startsWith("request \"v2\""))
+                .endsWith(
+                        "a request of \"evil\" under policy bank/releases began to wait 4940 more times in the last minute;"
+                                + " quorate approval list --waiting shows them");
     }
 
     @Test
     void anIncompleteListIsReportedEveryTenMinutes() {
-        WaitingRequests incomplete = new WaitingRequests(List.of(), false, NOW);
+        WaitingRequests incomplete = new WaitingRequests(List.of(), List.of(), false, NOW);
 
         log.report(incomplete);
         log.report(incomplete);
-        assertThat(captured.lines()).singleElement().asString().startsWith("too many requests wait");
+        assertThat(captured.lines()).singleElement().asString().startsWith("a signer of a pinned policy has too many");
 
         nanos.addAndGet(Duration.ofMinutes(10).toNanos());
         log.report(incomplete);

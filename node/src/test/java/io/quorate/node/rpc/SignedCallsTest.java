@@ -165,8 +165,7 @@ class SignedCallsTest {
     void theRateLimitOfVotesIsConfigurable() {
         RpcConfig usual = RpcHarness.defaults();
         assertThat(usual.votesPerMinute()).isEqualTo(50);
-        RpcConfig three =
-                usual.withVotesPerMinute(3);
+        RpcConfig three = usual.withVotesPerMinute(3);
         try (RpcHarness rpc = new RpcHarness(directory, three).withLedger()) {
             rpc.result("system.register", "['a']");
             for (int i = 0; i < 3; i++) {

@@ -135,7 +135,10 @@ final class ReceiptForm {
     private static Receipt.Claim claim(Wire.Receipt wire) {
         return switch (wire.getClaimCase()) {
             case ENTRY -> entry(wire.getEntry());
-case ENTRIES -> new Receipt.Entries(wire.getEntries().getEntriesList().stream().map(ReceiptForm::entry).toList());
+            case ENTRIES ->
+                new Receipt.Entries(wire.getEntries().getEntriesList().stream()
+                        .map(ReceiptForm::entry)
+                        .toList());
             case EXECUTION ->
                 new Receipt.Execution(
                         TransactionResult.fromBytes(

@@ -114,7 +114,9 @@ public record Receipt(
          * @throws IllegalArgumentException if it is empty or too long, or if an entry has parts
          */
         public Entries {
-            require(!entries.isEmpty() && entries.size() <= MAX_ENTRIES, "a claim has 1 to " + MAX_ENTRIES + " entries");
+            require(
+                    !entries.isEmpty() && entries.size() <= MAX_ENTRIES,
+                    "a claim has 1 to " + MAX_ENTRIES + " entries");
             require(entries.stream().allMatch(entry -> entry.parts.isEmpty()), "one of several entries has parts");
             entries = List.copyOf(entries);
         }
@@ -176,7 +178,10 @@ public record Receipt(
 
     /** The length that the encoding of this receipt must not exceed. */
     public int maxBytes() {
-        return claim instanceof Entries || (claim instanceof Entry entry && !entry.parts().isEmpty()) ? MAX_BYTES_WITH_PARTS : MAX_BYTES;
+        return claim instanceof Entries
+                        || (claim instanceof Entry entry && !entry.parts().isEmpty())
+                ? MAX_BYTES_WITH_PARTS
+                : MAX_BYTES;
     }
 
     /** A copy with another seal. */

@@ -1,16 +1,17 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.modules.approvals.Attempt;
-import io.quorate.protocol.types.BlockTime;
-import java.util.function.Consumer;
-import io.quorate.modules.approvals.KeyHolder;
-import java.util.List;
 import io.quorate.api.approvals.PolicyReference;
-import io.quorate.modules.approvals.PolicyState;
-import java.util.function.Predicate;
 import io.quorate.chain.module.StateReader;
-import io.quorate.modules.proto.ApprovalsProto.Verdict;
+import io.quorate.modules.approvals.Attempt;
+import io.quorate.modules.approvals.KeyHolder;
+import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.Verdicts;
+import io.quorate.modules.proto.ApprovalsProto.Verdict;
+import io.quorate.protocol.types.BlockTime;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
 /** The attempts of some policies that wait for certain people, for the RPC, the log and the metrics alike. */
 record ApprovalInbox(StateReader tables, List<PolicyReference> references) {
     /** @param awaited those of the people in question whom the attempt waits for */
@@ -18,12 +19,18 @@ record ApprovalInbox(StateReader tables, List<PolicyReference> references) {
 
     /** The policies that exist, each once. */
     List<PolicyState> policies() {
-        return references.stream().flatMap(reference -> reference.find(tables).stream()).distinct().toList();
+        return references.stream()
+                .flatMap(reference -> reference.find(tables).stream())
+                .distinct()
+                .toList();
     }
 
     /** The references that match no policy. */
     List<String> unknown() {
-        return references.stream().filter(reference -> reference.find(tables).isEmpty()).map(PolicyReference::text).toList();
+        return references.stream()
+                .filter(reference -> reference.find(tables).isEmpty())
+                .map(PolicyReference::text)
+                .toList();
     }
 
     /** Returns whether it has examined all attempts that may be waiting. */
@@ -32,7 +39,11 @@ record ApprovalInbox(StateReader tables, List<PolicyReference> references) {
         for (PolicyState policy : policies()) {
             complete &= policy.waiting(now, attempt -> {
                 Verdict verdict = Verdicts.of(attempt, now);
-                List<String> awaited = Verdicts.awaited(attempt, verdict).stream().filter(isAsked).map(KeyHolder::name).distinct().toList();
+                List<String> awaited = Verdicts.awaited(attempt, verdict).stream()
+                        .filter(isAsked)
+                        .map(KeyHolder::name)
+                        .distinct()
+                        .toList();
                 if (!awaited.isEmpty()) {
                     consumer.accept(new Item(attempt, verdict, awaited));
                 }

@@ -1,35 +1,36 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.modules.approvals.ApprovalsModule;
-import io.quorate.modules.proto.ApprovalsProto;
-import io.quorate.node.rpc.Arguments;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.node.rpc.Caller;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import io.quorate.api.rpc.ErrorCode;
-import java.util.Map;
-import io.quorate.node.runtime.NodeService;
-import io.quorate.chain.module.Operation;
-import java.util.Optional;
-import io.quorate.modules.approvals.PolicyState;
+import io.quorate.api.approvals.ApprovalAnswers.Sent;
 import io.quorate.api.module.ProtoJson;
-import io.quorate.node.rpc.methods.ReadOptions;
-import io.quorate.protocol.types.RejectionCode;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.approvals.ApprovalsModule;
+import io.quorate.modules.approvals.PolicyState;
+import io.quorate.modules.approvals.Verdicts;
+import io.quorate.modules.proto.ApprovalsProto;
+import io.quorate.modules.proto.ApprovalsProto.Call;
+import io.quorate.modules.proto.ApprovalsProto.Name;
+import io.quorate.modules.statements.VoterKey;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.StateSnapshot;
-import io.quorate.chain.store.TableReader;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.modules.approvals.Verdicts;
-import io.quorate.modules.statements.VoterKey;
-import io.quorate.api.approvals.ApprovalAnswers.Sent;
-import io.quorate.modules.proto.ApprovalsProto.Call;
-import io.quorate.modules.proto.ApprovalsProto.Name;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
 /**
  * Sends calls of the module "approvals" in transactions of the node's operator key (approvals.md, Relaying). The node's
  * member pays for each transaction, even for one that fails, and the caller may be anybody with the scope {@code submit}. So
@@ -60,7 +61,8 @@ final class ApprovalRelay {
         RegisterMethods.requireRunning(node);
         Operation operation = Arguments.valid("call", () -> ApprovalsModule.operation(call));
         if (operation.call().getSerializedSize() > Transaction.MAX_BYTES) {
-            throw Arguments.invalid("call", "exceeds the transaction size limit of " + Transaction.MAX_BYTES + " bytes");
+            throw Arguments.invalid(
+                    "call", "exceeds the transaction size limit of " + Transaction.MAX_BYTES + " bytes");
         }
         return new Relaying(call, operation, new Slot(nameOf(call), key), caller).begin();
     }
@@ -91,7 +93,8 @@ final class ApprovalRelay {
 
         /** A stale node would pass the same trial again and again, so the trial is a read that refuses stale states. */
         CompletableFuture<RpcAnswer<Sent>> begin() {
-            return reads.read(ReadOptions.DEFAULT, caller, (state, asOf) -> trial(state)).thenCompose(trial -> proceed(trial, true));
+            return reads.read(ReadOptions.DEFAULT, caller, (state, asOf) -> trial(state))
+                    .thenCompose(trial -> proceed(trial, true));
         }
 
         /** The trial comes before the slot, or invalid statements could keep the signer's own one out. */
@@ -112,9 +115,13 @@ final class ApprovalRelay {
                 });
             }
             if (mayWait) {
-                return other.thenCompose(done -> reads.queue(ReadOptions.DEFAULT, caller, (state, asOf) -> trial(state))).thenCompose(again -> proceed(again, false));
+                return other.thenCompose(
+                                done -> reads.queue(ReadOptions.DEFAULT, caller, (state, asOf) -> trial(state)))
+                        .thenCompose(again -> proceed(again, false));
             }
-            return failed(RpcError.of(ErrorCode.TRANSACTION_REFUSED, "this node is already relaying another statement of this key on this name: try again in a moment")
+            return failed(RpcError.of(
+                            ErrorCode.TRANSACTION_REFUSED,
+                            "this node is already relaying another statement of this key on this name: try again in a moment")
                     .with("code", RejectionCode.TOO_MANY_PENDING.name()));
         }
 
@@ -125,8 +132,14 @@ final class ApprovalRelay {
                 if (unchanged.isPresent()) {
                     return CompletableFuture.completedFuture(new RpcAnswer.Result<>(unchanged.get()));
                 }
-                return calls.send(operator, operation, done -> new Sent(
-                        ProtoJson.ofResult(node.chain().schemas(), done.result().toBytes()), done.height(), Optional.of(done.id())));
+                return calls.send(
+                        operator,
+                        operation,
+                        done -> new Sent(
+                                ProtoJson.ofResult(
+                                        node.chain().schemas(), done.result().toBytes()),
+                                done.height(),
+                                Optional.of(done.id())));
             } catch (RpcException e) {
                 return failed(e.error());
             } catch (RuntimeException e) {
@@ -144,8 +157,15 @@ final class ApprovalRelay {
                 return Optional.empty();
             }
             BlockTime now = calls.now();
-            return new PolicyState(new TableReader(state), slot.name().getPolicy()).alreadyAskedFor(call.getOpen().getOpening(), now)
-                    .map(attempt -> new Sent(ProtoJson.of(ApprovalsProto.Result.newBuilder().setVerdict(Verdicts.of(attempt, now).toBuilder().clearMissing()).build()), state.height(), Optional.empty()));
+            return new PolicyState(new TableReader(state), slot.name().getPolicy())
+                    .alreadyAskedFor(call.getOpen().getOpening(), now)
+                    .map(attempt -> new Sent(
+                            ProtoJson.of(ApprovalsProto.Result.newBuilder()
+                                    .setVerdict(Verdicts.of(attempt, now).toBuilder()
+                                            .clearMissing())
+                                    .build()),
+                            state.height(),
+                            Optional.empty()));
         }
     }
 

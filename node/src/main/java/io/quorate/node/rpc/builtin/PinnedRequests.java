@@ -1,17 +1,18 @@
 package io.quorate.node.rpc.builtin;
 
-import java.util.ArrayList;
 import io.quorate.api.approvals.AttemptSummary;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.node.rpc.methods.CallerNames;
-import java.util.List;
-import io.quorate.node.runtime.NodeService;
-import java.util.Optional;
 import io.quorate.api.approvals.PolicyReference;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.WaitingRequests;
+import io.quorate.node.rpc.methods.CallerNames;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.StateSnapshot;
+import io.quorate.protocol.types.BlockTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * Reads which requests and amendments of the pinned policies wait for a node's member. It reads the store, so it is not for
  * event loops.
@@ -29,8 +30,11 @@ public record PinnedRequests(NodeService node, PublicKey operator, List<PolicyRe
         try (StateSnapshot state = node.blocks().snapshot()) {
             ApprovalInbox inbox = new ApprovalInbox(new TableReader(state), pinned);
             List<WaitingRequests.Request> requests = new ArrayList<>();
-            boolean complete = inbox.read(now, person -> member.equals(Optional.of(person.member())), item -> requests.add(
-                    new WaitingRequests.Request(AttemptSummary.of(item.attempt(), item.verdict()), item.awaited())));
+            boolean complete = inbox.read(
+                    now,
+                    person -> member.equals(Optional.of(person.member())),
+                    item -> requests.add(new WaitingRequests.Request(
+                            AttemptSummary.of(item.attempt(), item.verdict()), item.awaited())));
             return new WaitingRequests(requests, inbox.unknown(), complete, now);
         }
     }

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.crypto.hash.Hash;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
@@ -13,6 +12,7 @@ import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.window.Absence;
 import io.quorate.chain.window.TransactionWindow;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
@@ -61,9 +61,10 @@ final class ReceiptMethods {
             value = "chain.receipt",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
             scope = Scope.READ)
-    @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the"
-            + " absence of a decision (with its electors and votes) or key, the result of a final transaction or, given its expiry, that a"
-            + " transaction never executed. With policy, it proves the state of a request or amendment, or else the policy's history. Specify exactly one of decision, key, tx and policy.")
+    @Doc(
+            "A receipt that verifies offline against the genesis file. It proves the current state or the"
+                    + " absence of a decision (with its electors and votes) or key, the result of a final transaction or, given its expiry, that a"
+                    + " transaction never executed. With policy, it proves the state of a request or amendment, or else the policy's history. Specify exactly one of decision, key, tx and policy.")
     CompletableFuture<RpcAnswer<EncodedReceipt>> receipt(
             @Doc("the decision's topic") @Values(min = 1, max = 256) Optional<String> decision,
             @Doc("the key, of the key-value store or of a table") @Values(max = Table.MAX_KEY_BYTES)
@@ -94,11 +95,18 @@ final class ReceiptMethods {
                     tx.isPresent() ? "tx" : key.isPresent() ? "key" : "decision",
                     "is invalid: specify exactly one of \"decision\", \"key\", \"tx\" and \"policy\"");
         }
-        if ((request.isPresent() || amendment.isPresent()) && (policy.isEmpty() || request.isPresent() == amendment.isPresent())) {
-            throw Arguments.invalid(request.isPresent() ? "request" : "amendment", "is invalid: specify \"policy\", and at most one of \"request\" and \"amendment\"");
+        if ((request.isPresent() || amendment.isPresent())
+                && (policy.isEmpty() || request.isPresent() == amendment.isPresent())) {
+            throw Arguments.invalid(
+                    request.isPresent() ? "request" : "amendment",
+                    "is invalid: specify \"policy\", and at most one of \"request\" and \"amendment\"");
         }
         if (policy.isPresent()) {
-            return reads.read(options, call.caller(), limited((state, asOf) -> build(state.height(), ofPolicy(state, policy.get(), request, amendment), from)));
+            return reads.read(
+                    options,
+                    call.caller(),
+                    limited((state, asOf) ->
+                            build(state.height(), ofPolicy(state, policy.get(), request, amendment), from)));
         }
         if (tx.isPresent()) {
             // An execution never changes, so a stale node may prove it too.
@@ -124,11 +132,13 @@ final class ReceiptMethods {
                 limited((state, asOf) -> build(state.height(), entries.claim(kind, name, state), from)));
     }
 
-    private static Receipt.Claim ofPolicy(StateSnapshot state, Hash pin, Optional<String> request, Optional<String> amendment) throws RpcException {
+    private static Receipt.Claim ofPolicy(
+            StateSnapshot state, Hash pin, Optional<String> request, Optional<String> amendment) throws RpcException {
         try {
             return ReceiptEntries.ofPolicy(state, pin, request.or(() -> amendment), amendment.isPresent());
         } catch (IllegalArgumentException e) {
-            throw Arguments.invalid("policy", "has too many or too large versions since this pin for one receipt: use a later pin");
+            throw Arguments.invalid(
+                    "policy", "has too many or too large versions since this pin for one receipt: use a later pin");
         }
     }
 

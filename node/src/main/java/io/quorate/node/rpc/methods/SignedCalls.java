@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.protocol.types.BlockTime;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -14,6 +13,7 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Rejection;
@@ -120,8 +120,8 @@ public final class SignedCalls {
 
     /** The time at which {@link #requireSuccess} tries an operation. */
     public BlockTime now() {
- return submitter.now();
-}
+        return submitter.now();
+    }
 
     /** Sends an instance's operation, and answers with a record made of its result. */
     public <T> CompletableFuture<RpcAnswer<T>> send(Ready operation, Function<Executed, T> result) {

@@ -164,7 +164,6 @@ class ArchitectureTest {
                 "audit bench genesis keys node profiles simulate status",
                 "devnet members signer store transactions",
                 "decisions validators",
-                "approvals",
                 ROOT);
     }
 

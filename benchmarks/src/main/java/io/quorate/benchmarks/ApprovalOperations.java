@@ -55,7 +55,10 @@ final class ApprovalOperations {
                 .setAttempt(opening.getId())
                 .setVote(vote)
                 .setSignature(sign(voter(voter), PolicyStatements.vote(state.chain(), opening, vote)));
-        return operation(approves ? Call.newBuilder().setApprove(cast) : Call.newBuilder().setOppose(cast));
+        return operation(
+                approves
+                        ? Call.newBuilder().setApprove(cast)
+                        : Call.newBuilder().setOppose(cast));
     }
 
     private static Version version(LedgerState state) {

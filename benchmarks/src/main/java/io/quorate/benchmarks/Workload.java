@@ -1,6 +1,5 @@
 package io.quorate.benchmarks;
 
-import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
@@ -12,6 +11,7 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.quorum.QuorumModule;
@@ -128,7 +128,8 @@ public enum Workload {
     APPROVE_REQUEST {
         @Override
         void prepare(LedgerState state) {
-            state.run(List.of(state.transaction(LedgerState.key(LedgerState.CLIENT), ApprovalOperations.publish(state))));
+            state.run(
+                    List.of(state.transaction(LedgerState.key(LedgerState.CLIENT), ApprovalOperations.publish(state))));
             state.run(transactions(state, BLOCK / VOTES, number -> ApprovalOperations.open(state, number)));
         }
 

@@ -36,20 +36,20 @@ public enum FailureCode {
     NO_WEIGHT,
     /** Two listed instances have their weight from the same stake or grant. */
     SHARED_WEIGHT,
-    
+
     /** The decision lists who may vote, and the instance is not among them. */
     NOT_IN_ELECTORATE,
     /** The instance has made no commitment in this decision. */
     NO_COMMITMENT,
-    
+
     /** The instance has already voted, committed or revealed on this decision, for the same value or another. */
     ALREADY_VOTED,
-    
+
     /** The open electorate is full: the maximum number of instances have committed. */
     ELECTORATE_FULL,
     /** The value and the nonce do not match the instance's commitment. */
     INVALID_REVEAL,
-    
+
     /** The key of the store has no value. */
     NO_SUCH_KEY,
     /** The value of the key is not the expected one. */

@@ -116,8 +116,7 @@ enum Command {
 
     /** Whether the command creates and verifies so few signatures that loading a native library would take longer. */
     boolean usesFewSignatures() {
-        return EnumSet.of(
-                        INSTANCE, DECISION, VOTE,  KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY, GENESIS)
+        return EnumSet.of(INSTANCE, DECISION, VOTE, KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY, GENESIS)
                 .contains(this);
     }
 
@@ -127,8 +126,7 @@ enum Command {
      */
     SavedSettings.Scope savedSettings() {
         return switch (this) {
-            case STATUS, DIAGNOSE, PEERS, TOKEN, INSTANCE,  MEMBER, PROPOSAL, VALIDATOR ->
-                SavedSettings.Scope.NETWORK;
+            case STATUS, DIAGNOSE, PEERS, TOKEN, INSTANCE, MEMBER, PROPOSAL, VALIDATOR -> SavedSettings.Scope.NETWORK;
             default ->
                 group == Group.DECISIONS || group == Group.MODULES
                         ? SavedSettings.Scope.NETWORK_AND_IDENTITY

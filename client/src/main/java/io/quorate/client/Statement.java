@@ -155,7 +155,7 @@ public final class Statement {
                 .filter(vote -> vote.value().equals(result))
                 .count();
         return is + ": " + Quoted.of(result) + " with " + (support == decision.voteCount() ? "" : support + " of ")
-                + votes ;
+                + votes;
     }
 
     private static String stored(StoredValue stored) {

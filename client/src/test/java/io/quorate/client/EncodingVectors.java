@@ -261,8 +261,8 @@ final class EncodingVectors {
                 .put("account", VectorChain.signer("ann").publicKey().toHex())
                 .put("weight", "7");
         custom.withObject("/modules/1").remove("settings");
-        custom.withObject("/modules/2/settings").put("fileName", "chosen");
-        custom.withObject("/modules/3").remove("settings");
+        custom.withObject("/modules/3/settings").put("fileName", "chosen");
+        custom.withObject("/modules/4").remove("settings");
         out.genesis("modules", custom);
         out.genesis("bytes", BytesSettings.genesisFile(genesis));
 

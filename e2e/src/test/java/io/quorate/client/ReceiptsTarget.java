@@ -1,10 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.modules.ballots.BallotRule;
-import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.decisions.QuorumKind;
-import io.quorate.modules.decisions.Electorate;
-import io.quorate.modules.decisions.DecisionRules;
 import static io.quorate.e2e.fuzz.Oracles.canonical;
 import static io.quorate.e2e.fuzz.Oracles.require;
 
@@ -15,6 +10,11 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.e2e.fuzz.FuzzTarget;
 import io.quorate.e2e.fuzz.Oracles;
+import io.quorate.modules.ballots.BallotRule;
+import io.quorate.modules.decisions.DecisionRules;
+import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.decisions.QuorumKind;
+import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
@@ -48,8 +48,14 @@ public final class ReceiptsTarget implements FuzzTarget {
         chain.block(transaction(DevelopmentKeys.ALICE.operator().signer(), chain.registration(VOTER, SENDER)));
         executed = transaction(
                 SENDER,
-                QuorumCalls.open(TOPIC, new DecisionRules(new Electorate.Listed(List.of(VOTER)), QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline())),
-QuorumCalls.vote(VOTER, TOPIC, "yes", Optional.empty()),
+                QuorumCalls.open(
+                        TOPIC,
+                        new DecisionRules(
+                                new Electorate.Listed(List.of(VOTER)),
+                                QuorumKind.MAJORITY,
+                                Weighting.EQUAL,
+                                BallotRule.withoutDeadline())),
+                QuorumCalls.vote(VOTER, TOPIC, "yes", Optional.empty()),
                 KvCalls.put("alice/k", Bytes.ofText("v")));
         Transaction join = transaction(DevelopmentKeys.DAVE.operator().signer(), chain.join(DevelopmentKeys.DAVE));
         result = chain.block(executed, join).get(0);
@@ -72,7 +78,8 @@ QuorumCalls.vote(VOTER, TOPIC, "yes", Optional.empty()),
     public List<byte[]> seeds() {
         List<byte[]> seeds = new ArrayList<>();
         for (Receipt receipt : List.of(
-                chain.receipt(ReceiptEntries.DECISION, TOPIC), chain.receipt(ReceiptEntries.KEY, "alice/k"),
+                chain.receipt(ReceiptEntries.DECISION, TOPIC),
+                chain.receipt(ReceiptEntries.KEY, "alice/k"),
                 chain.receipt(ReceiptEntries.KEY, "absent"),
                 chain.receipt(executed.id()),
                 chain.unexecuted(new TransactionId(Hash.ZERO), executed.expiry()))) {
@@ -83,12 +90,12 @@ QuorumCalls.vote(VOTER, TOPIC, "yes", Optional.empty()),
 
     @Override
     public boolean accepts(byte[] input) {
-        return  canonical(input, StoredForms::receipt, StoredForms::encode)
+        return canonical(input, StoredForms::receipt, StoredForms::encode)
 
-                        // The seal is only a checksum, which a forger would correct.
-                        .map(receipt -> receipt.sealed(StoredForms.seal(receipt)))
-                        .filter(this::isProven)
-                        .isPresent();
+                // The seal is only a checksum, which a forger would correct.
+                .map(receipt -> receipt.sealed(StoredForms.seal(receipt)))
+                .filter(this::isProven)
+                .isPresent();
     }
 
     private boolean isProven(Receipt receipt) {

@@ -65,14 +65,13 @@ final class MutatedReceipts {
     /** The cases whose receipts verify, in the schemes that every verifier has. */
     private static List<ObjectNode> valid() {
         return Vectors.cases("receipts").stream()
-                .filter(vector ->  !vector.path("genesis").asText().equals("falcon"))
+                .filter(vector -> !vector.path("genesis").asText().equals("falcon"))
                 .filter(vector -> vector.path("verdict").asText().equals("proven"))
                 .toList();
     }
 
     private ObjectNode next(int number) {
-        ObjectNode original =
-                pick( receipts, random.nextInt(POST_QUANTUM_ONE_IN) == 0);
+        ObjectNode original = pick(receipts, random.nextInt(POST_QUANTUM_ONE_IN) == 0);
         ObjectNode vector = original.deepCopy().remove(Vectors.VERDICT);
         ObjectNode unchanged = vector.deepCopy();
         String mutation;
@@ -108,7 +107,7 @@ final class MutatedReceipts {
         String mutation = switch (random.nextInt(10)) {
             case 0 -> wire.dropSigner(builder);
             case 1 -> wire.splice(builder, parse(pick(receipts, false)));
-            case 2 ->  mutatePin(vector, receipt);
+            case 2 -> mutatePin(vector, receipt);
             default -> wire.edit(builder);
         };
         Hash seal = random.nextInt(10) == 0

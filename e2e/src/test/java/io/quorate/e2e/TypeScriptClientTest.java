@@ -54,8 +54,7 @@ class TypeScriptClientTest {
                 .contains("proven")
                 .containsAll(Stream.of(Check.values())
                         .map(check -> "refused " + check.id())
-                        .toList())
-                ;
+                        .toList());
         assertThat(runTests("QUORATE_CASES='" + cases + "'", "test:agreement")).contains("10000 cases agree");
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.e2e;
 
-
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;

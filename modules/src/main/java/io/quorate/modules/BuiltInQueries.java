@@ -170,11 +170,12 @@ public record BuiltInQueries(ReadableState state) {
     }
 
     private DecisionView view(Decision decision, BlockTime now) {
-        List<QuorumProto.Ballot> ballots =  Decisions.ballots(tables(), decision);
+        List<QuorumProto.Ballot> ballots = Decisions.ballots(tables(), decision);
         List<SealedBallot> sealed = decision.rules().isSecret()
                 ? ballots.stream().map(SealedBallot::of).toList()
                 : List.of();
-        List<Ballot> votes =  ballots.stream().flatMap(ballot -> Ballot.of(ballot).stream()).toList();
+        List<Ballot> votes =
+                ballots.stream().flatMap(ballot -> Ballot.of(ballot).stream()).toList();
         Map<String, Long> weights = new LinkedHashMap<>();
         votes.forEach(vote -> weights.merge(vote.value(), vote.weight(), Math::addExact));
         List<Tally> tally = new ArrayList<>();
@@ -184,7 +185,7 @@ public record BuiltInQueries(ReadableState state) {
                 decision.status(now),
                 decision.rules(),
                 decision.opening(),
-                 decision.voteCount(),
+                decision.voteCount(),
                 votes,
                 sealed,
                 Decisions.electors(tables(), decision),

@@ -61,7 +61,8 @@ record GenesisJson(
 
         @Doc("penalties and leader weights") Optional<Stake> staking,
 
-        @Doc("in the order of their upkeep; default: quorum and kv") @Values(min = 0, max = Chain.MAX_MODULES)
+        @Doc("in the order of their upkeep; default: quorum, kv and approvals")
+        @Values(min = 0, max = Chain.MAX_MODULES)
         Optional<List<ModuleEntry>> modules,
 
         @Doc("for a chain that begins with the state of another")

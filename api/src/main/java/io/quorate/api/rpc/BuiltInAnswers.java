@@ -49,8 +49,6 @@ public final class BuiltInAnswers {
     public record Revoked(
             @Doc("the instance's full name") String instanceId,
 
-            
-
             @Doc("height of the block with the transaction") Height height,
             @Doc("id of the transaction") TransactionId txId) {}
 
@@ -79,12 +77,8 @@ public final class BuiltInAnswers {
             @Doc("its id") String instanceId,
             @Doc("the address of the key that votes for it") PublicKey publicKey,
 
-            
-
             @Doc("the prefixes under which it may write") List<String> prefixes,
             @Doc("whether its key is revoked") boolean revoked,
-
-            
 
             @Doc("its vote on the requested decision") Optional<DecisionJson.VoteJson> vote) {}
 
@@ -100,8 +94,6 @@ public final class BuiltInAnswers {
     public record DecisionList(
             @Doc("this page of decisions") @Values(max = DecisionJson.PAGE)
             List<ListedDecision> decisions,
-
-            
 
             @Doc("pass it as after to get the next page; omitted on the last")
             Optional<String> next,

@@ -72,9 +72,8 @@ public final class InstanceKeyRules {
                 call.hasRegisterInstance()
                         ? call.getRegisterInstance().getName()
                         : call.getRevokeInstance().getName());
-        BiConsumer<StakingContext, Member> change = call.hasRegisterInstance()
-                ? registration(call.getRegisterInstance())
-                : revocation(name);
+        BiConsumer<StakingContext, Member> change =
+                call.hasRegisterInstance() ? registration(call.getRegisterInstance()) : revocation(name);
         return context -> {
             Member member = Governance.operatorsMember(context);
             if (!context.sender().owns(name)) {

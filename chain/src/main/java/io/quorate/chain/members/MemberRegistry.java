@@ -100,12 +100,18 @@ public final class MemberRegistry {
 
     /** Registers an instance, or replaces its key. */
     public void registerInstance(String instance, PublicKey key, List<String> prefixes) {
-        
+
         members.instance(instance).ifPresent(this::revoke);
         Member.Builder member = members.require(Names.member(instance).orElseThrow()).toBuilder();
         countActive(member.getInstanceKeysBuilder(), MAX_INSTANCE_KEYS);
-        insert(store(member), key.address(), Key.newBuilder().addRoles(Role.INSTANCE).setInstance(instance).addAllPrefixes(prefixes));
-tables.put(Members.INSTANCES, instance, Instance.newBuilder().setKey(Members.bytes(key.address())).build());
+        insert(
+                store(member),
+                key.address(),
+                Key.newBuilder().addRoles(Role.INSTANCE).setInstance(instance).addAllPrefixes(prefixes));
+        tables.put(
+                Members.INSTANCES,
+                instance,
+                Instance.newBuilder().setKey(Members.bytes(key.address())).build());
     }
 
     /** Counts a new owner or consensus key that the member chose itself. */

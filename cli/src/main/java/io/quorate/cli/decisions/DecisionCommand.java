@@ -10,8 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
         name = "decision",
         header = "Open, list or show decisions, or vote in a secret ballot.",
         synopsisSubcommandLabel = "COMMAND",
-        description = "%nTo vote in an open ballot, use quorate vote."
-                + " To wait for a result, use quorate gate.%n",
+        description = "%nTo vote in an open ballot, use quorate vote." + " To wait for a result, use quorate gate.%n",
         footer = {
             "",
             "Examples:",

@@ -26,7 +26,7 @@ final class DecisionFeed {
     DecisionFeed(RpcClient client, ObjectNode filters) {
         this.client = client;
         this.filters = filters;
-        this.readsAll =  filters.has("status");
+        this.readsAll = filters.has("status");
     }
 
     /** The first matches in the node's order. There may be more than asked for, because pages are read whole. */

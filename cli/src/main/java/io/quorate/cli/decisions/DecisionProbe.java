@@ -25,11 +25,7 @@ import java.util.Optional;
  * @param needsReceipt whether the end of the decision needs a receipt
  * @param verifier checks the receipt; without one the node is trusted
  */
-record DecisionProbe(
-        RpcClient client,
-        String topic,
-        boolean needsReceipt,
-        Optional<ReceiptTrust> verifier)
+record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier)
         implements DecisionWait.Poller {
     private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node's receipt is for an older state";
@@ -125,8 +121,8 @@ record DecisionProbe(
             return new DecisionWait.Waiting(decision, unopened());
         }
         return decision.get().opened().status().isClosed()
-? new DecisionWait.Closed(decision.get(), Optional.of(receipt))
-: new DecisionWait.Waiting(decision, progress(decision.get()));
+                ? new DecisionWait.Closed(decision.get(), Optional.of(receipt))
+                : new DecisionWait.Waiting(decision, progress(decision.get()));
     }
 
     /** Adds a receipt, unverified, to what the node reported. */

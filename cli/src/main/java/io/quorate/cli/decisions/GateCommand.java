@@ -42,11 +42,7 @@ import picocli.CommandLine.Parameters;
             "%nThe command also waits for a decision that is not open yet, and retries while no node is reachable.%n"
         },
         sortOptions = false,
-        footer = {
-            "",
-            "Example:",
-            "  quorate gate acme/release-7 --any-rules --timeout 2h --chain genesis.json"
-        })
+        footer = {"", "Example:", "  quorate gate acme/release-7 --any-rules --timeout 2h --chain genesis.json"})
 public final class GateCommand implements Callable<Integer> {
     static final int REJECTED = 1;
     static final int TIMED_OUT = 3;
@@ -114,23 +110,23 @@ public final class GateCommand implements Callable<Integer> {
                 text -> OperatorException.check("--timeout: \"" + text + "\" ", () -> Durations.parseWithDays(text)));
         Optional<ReceiptTrust> given = trusted.receipts(chain);
         if (!anyRules) {
-throw OperatorException.usage("gate: specify --any-rules to accept the result whoever voted and by whatever rules");
-}
+            throw OperatorException.usage(
+                    "gate: specify --any-rules to accept the result whoever voted and by whatever rules");
+        }
         // Otherwise the node would choose whose topic is meant.
-        if (given.filter(trust ->  !trust.genesis().development())
-                        .isPresent()
+        if (given.filter(trust -> !trust.genesis().development()).isPresent()
                 && Names.member(topic).isEmpty()) {
             throw OperatorException.usage("gate: " + Quoted.of(topic) + " is not a full topic: write MEMBER/NAME");
         }
         DecisionProbe probe = new DecisionProbe(client(limit), topic, file.isPresent(), given);
-DecisionWait.Outcome outcome = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress).until(limit);
-outcome.receipt().ifPresent(this::write);
-return report(outcome, given);
+        DecisionWait.Outcome outcome = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress).until(limit);
+        outcome.receipt().ifPresent(this::write);
+        return report(outcome, given);
     }
 
     /** Prints the outcome, and returns the exit status. */
     private int report(DecisionWait.Outcome outcome, Optional<ReceiptTrust> trust) {
-boolean passed = outcome.decided(expected);
+        boolean passed = outcome.decided(expected);
         boolean proven = outcome.closed() && trust.isPresent();
         Optional<Pin> pin = trust.flatMap(ReceiptTrust::trusted);
         String verdict = outcome.closed()
@@ -143,15 +139,14 @@ boolean passed = outcome.decided(expected);
                 .put("proven", proven)
                 .put("pinned", proven && pin.isPresent())
                 .put("anyRules", anyRules)
-                .put("verdict", verdict)
-                ;
+                .put("verdict", verdict);
         outcome.decision().ifPresent(decision -> answer.set("decision", Json.of(decision)));
         if (!node.printed(answer, terminal)) {
             terminal.show(verdict);
             outcome.decision().ifPresent(decision -> DecisionText.print(decision, terminal));
-if (trust.isEmpty() && outcome.decision().isPresent()) {
-terminal.print("note: this is the node's word; nothing is verified without --chain");
-}
+            if (trust.isEmpty() && outcome.decision().isPresent()) {
+                terminal.print("note: this is the node's word; nothing is verified without --chain");
+            }
         }
         if (!outcome.closed()) {
             return TIMED_OUT;

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  quorate decision list --status open --follow",
-"  quorate decision list --status decided --prefix acme/"
+            "  quorate decision list --status decided --prefix acme/"
         })
 final class ListDecisionsCommand implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -59,8 +59,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "50",
-            description =
-                    "List at most N decisions. Default: ${DEFAULT-VALUE}.")
+            description = "List at most N decisions. Default: ${DEFAULT-VALUE}.")
     private int limit;
 
     @Option(
@@ -91,7 +90,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
         if (found.size() > limit) {
             terminal.err().println("more decisions match: raise --limit");
         } else if (found.isEmpty()) {
-            terminal.err().println( "no decision matches");
+            terminal.err().println("no decision matches");
         }
         if (follow) {
             follow(feed, client);
@@ -144,10 +143,6 @@ final class ListDecisionsCommand implements Callable<Integer> {
             decision.deadlineMillis().ifPresent(end -> details.add("until " + DecisionText.seconds(end)));
         }
         terminal.show(String.format(
-                Locale.ROOT,
-                "%-30s %-12s %s",
-                Quoted.of(line.topic()),
-                line.status(),
-                String.join(", ", details)));
+                Locale.ROOT, "%-30s %-12s %s", Quoted.of(line.topic()), line.status(), String.join(", ", details)));
     }
 }

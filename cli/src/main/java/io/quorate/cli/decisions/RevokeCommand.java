@@ -15,10 +15,7 @@ import picocli.CommandLine.Parameters;
         description = "%nThe node's operator key signs. The instance's earlier votes stand."
                 + " To replace its key instead, or to let it"
                 + " vote again later, use quorate instance register --new-key.%n",
-        footer = {
-            "",
-            "Example:", "  quorate instance revoke sensor-1"
-        })
+        footer = {"", "Example:", "  quorate instance revoke sensor-1"})
 final class RevokeCommand extends ClientCommand<Revoked> {
     @Parameters(paramLabel = "INSTANCE", description = "MEMBER/NAME, or NAME for the node's member.")
     private String instance = "";
@@ -34,7 +31,6 @@ final class RevokeCommand extends ClientCommand<Revoked> {
 
     @Override
     protected void show(Revoked answer, Terminal terminal) {
-        terminal.show("revoked " + answer.instanceId() + " in block " + answer.height()
-                );
+        terminal.show("revoked " + answer.instanceId() + " in block " + answer.height());
     }
 }

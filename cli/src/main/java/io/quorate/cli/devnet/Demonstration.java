@@ -26,7 +26,7 @@ final class Demonstration {
     private final String run = Long.toString(System.currentTimeMillis() / 1000, 36);
     private final String topic = "demo-" + run;
 
-    Demonstration(Terminal terminal,  List<ValidatorProcess> validators) {
+    Demonstration(Terminal terminal, List<ValidatorProcess> validators) {
         this.terminal = terminal;
         this.nodes = validators.stream()
                 .map(validator -> new DemoNode(validator, terminal))
@@ -50,7 +50,6 @@ final class Demonstration {
         }
         terminal.print("Final on all " + nodes.size()
                 + ": the decision can no longer change, and every validator can prove it.");
-        
     }
 
     /** The command that shows the decision while the validators run. */

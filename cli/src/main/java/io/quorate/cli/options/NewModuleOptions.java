@@ -35,7 +35,7 @@ public final class NewModuleOptions {
             names = "--module",
             paramLabel = "FILE.jar",
             description =
-                    "Add the modules of a jar to the built-in ones, quorum and kv. It runs without a sandbox. May be repeated.")
+                    "Add the modules of a jar to the built-in ones: quorum, kv and approvals. It runs without a sandbox. May be repeated.")
     private List<Path> files = List.of();
 
     @Option(

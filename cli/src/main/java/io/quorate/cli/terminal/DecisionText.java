@@ -17,7 +17,7 @@ public final class DecisionText {
     private DecisionText() {}
 
     public static void print(DecisionJson decision, Terminal terminal) {
-        
+
         RulesJson rules = decision.opened().rules();
         line(terminal, "decision", Quoted.of(decision.opened().topic()));
         line(terminal, "status", status(decision));

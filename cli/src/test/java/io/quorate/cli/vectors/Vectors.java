@@ -65,14 +65,12 @@ public final class Vectors {
     /** Those of the members {@link #VERDICT} that apply. */
     public ObjectNode judge(JsonNode vector) {
         Genesis genesis = genesis(text(vector, "genesis"));
-        
-            Optional<Pin> pin =
-                    Optional.ofNullable(vector.path("pin").textValue()).map(Pin::parse);
-            Outcome outcome = new OfflineVerifier(genesis).verify(receipt(vector), pin);
-            return outcome instanceof Outcome.Proven proven
-                    ? verdict("proven").put("block", Pin.of(proven.under()).toString())
-                    : refused((Outcome.Unproven) outcome);
-        
+
+        Optional<Pin> pin = Optional.ofNullable(vector.path("pin").textValue()).map(Pin::parse);
+        Outcome outcome = new OfflineVerifier(genesis).verify(receipt(vector), pin);
+        return outcome instanceof Outcome.Proven proven
+                ? verdict("proven").put("block", Pin.of(proven.under()).toString())
+                : refused((Outcome.Unproven) outcome);
     }
 
     private static ObjectNode refused(Outcome.Unproven refusal) {

@@ -39,15 +39,15 @@ class VectorsTest {
 
     @Test
     void receiptVectorsGiveTheExpectedVerdicts() {
-        
-            List<String> wrong = new ArrayList<>();
-            for (ObjectNode vector : Vectors.cases("receipts")) {
-                ObjectNode verdict = vectors.judge(vector);
-                if (!verdict.equals(vector.deepCopy().retain(Vectors.VERDICT))) {
-                    wrong.add(Vectors.text(vector, "name") + ": " + verdict);
-                }
+
+        List<String> wrong = new ArrayList<>();
+        for (ObjectNode vector : Vectors.cases("receipts")) {
+            ObjectNode verdict = vectors.judge(vector);
+            if (!verdict.equals(vector.deepCopy().retain(Vectors.VERDICT))) {
+                wrong.add(Vectors.text(vector, "name") + ": " + verdict);
             }
-            assertThat(wrong).isEmpty();
+        }
+        assertThat(wrong).isEmpty();
     }
 
     @Test

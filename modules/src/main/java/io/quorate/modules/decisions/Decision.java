@@ -45,7 +45,7 @@ public record Decision(
 
         /** Whether the status is final.  */
         public boolean isClosed() {
-            return this == DECIDED || this == NO_CONSENSUS || this == EXPIRED ;
+            return this == DECIDED || this == NO_CONSENSUS || this == EXPIRED;
         }
     }
 

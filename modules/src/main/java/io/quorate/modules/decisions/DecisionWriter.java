@@ -31,8 +31,7 @@ public record DecisionWriter(Store store) {
      *
      * @param electors none for an open electorate
      */
-    public Decision open(
-            String topic, DecisionRules rules, List<Elector> electors, Opening opening) {
+    public Decision open(String topic, DecisionRules rules, List<Elector> electors, Opening opening) {
         Rules.Electors summary = electors.isEmpty()
                 ? Rules.Electors.first(rules.electorate().size())
                 : Rules.Electors.listed(rules.electorate(), electors);
@@ -46,7 +45,7 @@ public record DecisionWriter(Store store) {
                     Decisions.key(decision),
                     QuorumProto.Electorate.newBuilder().addAllElectors(stored).build());
         }
-        if (rules.quorum() == QuorumKind.GROUPS ) {
+        if (rules.quorum() == QuorumKind.GROUPS) {
             store.put(GROUPS, Decisions.key(decision), GroupVotes.none(electors).toProto());
         }
         QuorumProto.Topic reference =

@@ -51,8 +51,7 @@ final class OpeningRules {
                 .build();
     }
 
-    private static RejectedException taken(
-            CallContext context, DecisionRules rules, Decision known) {
+    private static RejectedException taken(CallContext context, DecisionRules rules, Decision known) {
         Optional<Rules.Part> difference = known.rules().firstDifference(rules);
         if (difference.isPresent()) {
             return QuorumFailures.OTHER_RULES.reject(difference.get().name().toLowerCase(Locale.ROOT));
@@ -75,8 +74,7 @@ final class OpeningRules {
         return open(context, topic, rules, List.of());
     }
 
-    private static Decision open(
-            CallContext context, String topic, DecisionRules rules, List<Elector> electors) {
+    private static Decision open(CallContext context, String topic, DecisionRules rules, List<Elector> electors) {
         Opening opening = new Opening(
                 context.getOrDefault(QuorumTables.TOTALS, "").getDecisions(),
                 context.sender(),

@@ -48,10 +48,8 @@ public final class QuorumCalls {
      * @param decision the topic, which must not have a decision yet
      */
     public static Operation open(String decision, DecisionRules rules) {
-return operation(Call.newBuilder().setOpen(rules.toProto(decision)));
+        return operation(Call.newBuilder().setOpen(rules.toProto(decision)));
     }
-
-    
 
     /**
      * Commits an instance to a vote in a secret ballot without revealing it.

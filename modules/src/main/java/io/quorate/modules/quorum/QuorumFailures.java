@@ -12,9 +12,7 @@ public final class QuorumFailures {
     public static final FailureReason NOT_INSTANCE_OWNER =
             ALL.add("NOT_OWNER", 0, "instance {} is registered by another key");
     public static final FailureReason NOT_OPENER = ALL.add(
-            "NOT_OWNER",
-            1,
-            "only the key that opened this decision, or an operator key of its member, may prune it");
+            "NOT_OWNER", 1, "only the key that opened this decision, or an operator key of its member, may prune it");
     public static final FailureReason FOREIGN_TOPIC = ALL.add(
             "NOT_OWNER",
             2,

@@ -41,7 +41,7 @@ final class VoteRules {
             CallContext context, Decision counted, String instance, String value, boolean uncharged) {
         QuorumEvents.emit(context, QuorumEvents.VOTE_CAST, counted, "instanceId", instance, "value", value);
         Decision after = new DecisionEnd(context).settle(counted, uncharged);
-        
+
         QuorumProto.Result.Voted.Builder voted = QuorumProto.Result.Voted.newBuilder()
                 .setDecision(after.topic())
                 .setVoteCount(after.voteCount())

@@ -20,7 +20,6 @@ final class GovernanceLog {
             Map.entry("members.admitted", "member {member} was admitted"),
             Map.entry("members.expelled", "member {member} was expelled"),
             Map.entry("members.key.added", "{role} key {key} of member {member} was added"),
-            
             Map.entry("members.key.revoked", "{role} key {key} of member {member} was revoked"),
             Map.entry("members.keys.revoked", "all operator, node and instance keys of member {member} were revoked"),
             Map.entry("members.addresses.changed", "member {member} changed the addresses of its nodes"),

@@ -79,7 +79,8 @@ class GenesisFileTest {
                                 + "'staking':{'equivocationPenalty':500,'invalidProposalPenalty':100,'reputation':true,'age':true},"
                                 + "'modules':["
                                 + "{'name':'quorum','version':1,'settings':'08a08d06108080808004188088b2a002'},"
-                                + "{'name':'kv','version':1,'settings':'08c0843d108080808004'}]}")
+                                + "{'name':'kv','version':1,'settings':'08c0843d108080808004'},"
+                                + "{'name':'approvals','version':1,'settings':'088080808004102018809a9e01'}]}")
                         .replace('\'', '"');
         Genesis dev = parse(withoutMemberFiles("dev"));
 
@@ -176,7 +177,8 @@ class GenesisFileTest {
     }
 
     private static String withQuorum(String settings) {
-        return withModules("[{'name':'quorum','version':1,'settings':" + settings + "},{'name':'kv','version':1}]");
+        return withModules("[{'name':'quorum','version':1,'settings':" + settings
+                + "},{'name':'kv','version':1},{'name':'approvals','version':1}]");
     }
 
     @Test

@@ -66,7 +66,8 @@ class ModuleRpcTest {
 
         assertThat(schemas.all())
                 .extracting(ModuleSchema::name)
-                .containsExactly("quorum", "kv", "counter", "staking", "slashing", "members", "governance");
+                .containsExactly(
+                        "quorum", "kv", "approvals", "counter", "staking", "slashing", "members", "governance");
         assertThat(schemas.table("counter/counts")).isPresent();
     }
 

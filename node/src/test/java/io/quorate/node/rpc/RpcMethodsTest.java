@@ -793,8 +793,8 @@ class RpcMethodsTest {
                 List.of("system.quorum.commit", "['a', 'hidden', '" + "00".repeat(32) + "']"),
                 List.of("system.get_state", "['hidden', 'a']"),
                 List.of("system.get_state", "['listed']"),
-List.of("system.quorum.list", "{}"),
-List.of("system.instances", "{'member':'alice'}"),
+                List.of("system.quorum.list", "{}"),
+                List.of("system.instances", "{'member':'alice'}"),
                 List.of("rpc.discover", "[]"));
         OpenRpcSchemas schemas = new OpenRpcSchemas(rpc.result("rpc.discover", "[]"));
         Set<String> checked = new TreeSet<>();

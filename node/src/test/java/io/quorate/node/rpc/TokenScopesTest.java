@@ -108,9 +108,7 @@ class TokenScopesTest {
                 .noneMatch(name -> name.startsWith("token.") || name.startsWith("node.") || name.endsWith(".submit"));
         Set<String> submits = allowedMethods("writer");
         assertThat(submits.containsAll(reads) && submits.removeAll(reads)).isTrue();
-        assertThat(submits)
-                .containsExactly(
-                        "member.submit",  "tx.submit");
+        assertThat(submits).containsExactly("member.submit", "tx.submit");
         Set<String> votes = allowedMethods("ci");
         assertThat(votes.containsAll(reads) && votes.removeAll(reads)).isTrue();
         assertThat(votes)

@@ -30,16 +30,10 @@ final class DecisionListing {
     private int examined;
 
     record Filter(
-            
-
             @Doc("only decisions with this status") Optional<Decision.Status> status,
-
-            
 
             @Doc("only topics that begin with this text, such as MEMBER/") @Values(max = 128)
             Optional<String> prefix,
-
-            
 
             @Doc(CommonFields.AFTER) @Values(max = 256) Optional<String> after,
 
@@ -54,7 +48,7 @@ final class DecisionListing {
 
     BuiltInAnswers.DecisionList page() throws RpcException {
         Optional<String> next = addLatest();
-return new BuiltInAnswers.DecisionList(found, next, asOf);
+        return new BuiltInAnswers.DecisionList(found, next, asOf);
     }
 
     /** Returns the position from which to continue, if there are more. */

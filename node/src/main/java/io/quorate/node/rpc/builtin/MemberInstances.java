@@ -75,10 +75,9 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                 (state, asOf) -> new Registered(true, name, known.key(), Optional.empty(), Optional.empty()));
     }
 
-    CompletableFuture<RpcAnswer<Revoked>> revoke(String name)
-            throws RpcException {
+    CompletableFuture<RpcAnswer<Revoked>> revoke(String name) throws RpcException {
         var unused = operatorsMember(name);
-        
+
         return calls.send(
                 keys.operator(), InstanceKeyRules.revoke(name), done -> new Revoked(name, done.height(), done.id()));
     }

@@ -36,9 +36,8 @@ final class RegisterMethods {
     }
 
     @RpcFunction(value = "system.register", errors = ErrorCode.STALE, signed = true, scope = Scope.ADMIN)
-    @Doc(
-            "Registers an instance under a key that this node creates for it, or under publicKey. This node's operator key"
-                    + " signs. Idempotent without newKey.")
+    @Doc("Registers an instance under a key that this node creates for it, or under publicKey. This node's operator key"
+            + " signs. Idempotent without newKey.")
     CompletableFuture<RpcAnswer<Registered>> register(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
             @Doc(
@@ -48,7 +47,6 @@ final class RegisterMethods {
             @Doc("the whole key of an instance that signs for itself; requires proof") Optional<PublicKey> publicKey,
             @Doc("that key's proof of possession, for this member and the role instance") Optional<Bytes> proof,
             @Doc("true gives a registered instance a new key, and revokes the old one") Optional<Boolean> newKey,
-            
             Arguments call)
             throws RpcException {
         String name = CommonFields.instance(names, instanceId);
@@ -71,8 +69,9 @@ final class RegisterMethods {
     @Doc(
             "Revokes the key of an instance of this node's member, signed by its operator key. The instance's votes stand.")
     CompletableFuture<RpcAnswer<Revoked>> revoke(
-            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId) throws RpcException {
-return members.revoke(CommonFields.instance(names, instanceId));
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId)
+            throws RpcException {
+        return members.revoke(CommonFields.instance(names, instanceId));
     }
 
     static void requireRunning(NodeService node) throws RpcException {

@@ -25,12 +25,22 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.approvals.Openings;
+import io.quorate.modules.approvals.PolicyKeys;
+import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.proto.ApprovalsProto.Person;
+import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoterKey;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -39,11 +49,14 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -82,6 +95,7 @@ final class OperationAttacks {
     void addTo(Attacks attacks) {
         addValues(attacks);
         addDecisions(attacks);
+        addApprovals(attacks);
         addInstances(attacks);
         addOwnerActions(attacks);
         addProposalActions(attacks);
@@ -296,6 +310,106 @@ final class OperationAttacks {
         QuorumProto.Call.Builder call = QuorumProto.Call.newBuilder();
         content.accept(call);
         return Operation.of("quorum", call.build());
+    }
+
+    // ---- approvals
+
+    /** The checks of signatures are the costly part, and the chain makes them for a transaction that fails at its end, too. */
+    private void addApprovals(Attacks attacks) {
+        addPublished(attacks.on("approvals.Call.publish"), policy -> List.of());
+        addOpened(attacks.on("approvals.Call.open"), (policy, request) -> List.of());
+        addOpened(
+                attacks.on("approvals.Call.approve"),
+                (policy, request) -> List.of(policy.vote(request, 1, Choice.APPROVE)));
+        addOpened(
+                attacks.on("approvals.Call.oppose"),
+                (policy, request) -> List.of(policy.vote(request, 1, Choice.REJECT)));
+        addOpened(attacks.on("approvals.Call.cancel"), (policy, request) -> List.of(policy.cancel(request)));
+        addOpened(attacks.on("approvals.Call.prune"), (policy, request) -> List.of(policy.prune(request)));
+        addPublished(attacks.on("approvals.Call.revoke"), policy -> List.of(policy.reportStolen()));
+        addPublished(
+                attacks.on("approvals.Call.lift"),
+                policy -> List.of(policy.reportStolen(), policy.lift(owner.signer())));
+        addPublished(
+                attacks.on("approvals.Opening.request"),
+                policy -> List.of(policy.open(withMostSubjects(request(policy)))));
+        addPublished(attacks.on("approvals.Opening.next_version"), policy -> {
+            Opening amendment = policy.amendment("next", inAnHour());
+            return List.of(policy.open(amendment), policy.vote(amendment, 1, Choice.APPROVE));
+        });
+        add(attacks.on("approvals.Key.ssh"), operator, () -> List.of(publishMostKeys(32)));
+        add(attacks.on("approvals.Key.post_quantum"), operator, () -> List.of(publishMostKeys(64)));
+        addOpened(
+                attacks.on("approvals.VoteSignature.ssh"),
+                (policy, request) -> Collections.nCopies(2, policy.vote(request, 1, Choice.APPROVE)));
+        VoteSignature longest = new VoteSignature.PostQuantum(
+                PublicKey.of(new byte[PublicKey.MAX_BYTES]), Signature.of(new byte[Signature.MAX_BYTES]));
+        addPublished(
+                attacks.on("approvals.VoteSignature.post_quantum"),
+                policy -> List.of(SoloPolicy.open(request(policy), longest.toProto())));
+        addFailingPrepaid(
+                attacks.on("approvals.Call.oppose"), policy -> policy.vote(request(policy), 1, Choice.REJECT));
+        addFailingPrepaid(attacks.on("approvals.Call.cancel"), policy -> policy.cancel(request(policy)));
+        addFailingPrepaid(attacks.on("approvals.Call.revoke"), SoloPolicy::reportStolen);
+    }
+
+    /** Adds the attacks that publish a new policy, and then make these calls. */
+    private void addPublished(Attacks.Kind kind, Function<SoloPolicy, List<Operation>> calls) {
+        add(kind, operator, () -> {
+            SoloPolicy policy = newPolicy();
+            return Stream.concat(Stream.of(policy.publish()), calls.apply(policy).stream())
+                    .toList();
+        });
+    }
+
+    /** Adds the attacks that open a request under a new policy, and then make these calls. */
+    private void addOpened(Attacks.Kind kind, BiFunction<SoloPolicy, Opening, List<Operation>> calls) {
+        addPublished(kind, policy -> {
+            Opening request = request(policy);
+            return Stream.concat(Stream.of(policy.open(request)), calls.apply(policy, request).stream())
+                    .toList();
+        });
+    }
+
+    /** A prepaid call that is alone in its transaction has privileges, which one that fails must not get. */
+    private void addFailingPrepaid(Attacks.Kind kind, Function<SoloPolicy, Operation> call) {
+        kind.by(Delivery.CHAIN).relayed(from -> frames(attacker.sign(operator, List.of(call.apply(newPolicy())))));
+    }
+
+    private SoloPolicy newPolicy() {
+        return new SoloPolicy(attacker.genesis().chain(), newName(), attacker.instanceKey());
+    }
+
+    private Opening request(SoloPolicy policy) {
+        return policy.request("release", inAnHour());
+    }
+
+    private static Opening withMostSubjects(Opening opening) {
+        Opening.Builder most = opening.toBuilder();
+        // The names ascend, and follow that of the first subject.
+        for (int number = 1; number < Openings.MAX_SUBJECTS; number++) {
+            most.getRequestBuilder()
+                    .addSubjectsBuilder()
+                    .setName("x" + (1_000 + number))
+                    .setSha256(opening.getVersion());
+        }
+        return most.build();
+    }
+
+    /** @param keyBytes 32 makes SSH keys, and a greater length post-quantum ones */
+    private Operation publishMostKeys(int keyBytes) {
+        Version.Builder version = newPolicy().version();
+        Random random = new Random(attacker.nextNumber());
+        byte[] key = new byte[keyBytes];
+        for (int number = 1; number < PolicyVersion.MAX_PEOPLE; number++) {
+            Person.Builder person =
+                    version.getGroupsBuilder(0).addPeopleBuilder().setName("p" + number);
+            while (person.getKeysCount() < PolicyVersion.MAX_KEYS) {
+                random.nextBytes(key);
+                person.addKeys(PolicyKeys.encode(VoterKey.of(PublicKey.of(key))));
+            }
+        }
+        return SoloPolicy.publish(version);
     }
 
     // ---- members

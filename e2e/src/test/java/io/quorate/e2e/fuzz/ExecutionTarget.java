@@ -11,9 +11,11 @@ import io.quorate.chain.Chain;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.cli.hostile.SoloPolicy;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -29,6 +31,8 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.network.p2p.identity.PeerIds;
@@ -77,6 +81,11 @@ final class ExecutionTarget implements FuzzTarget {
 
     private final Genesis genesis = FuzzMembers.genesis();
     private final BlockTime expiry = genesis.time().plus(Duration.ofMinutes(2));
+    private final SoloPolicy policy = new SoloPolicy(genesis.chain(), "alice/policy", VOTER);
+    private final SoloPolicy revoked = new SoloPolicy(genesis.chain(), "alice/revoked", VOTER);
+    private final Opening open = policy.request("open", expiry);
+    private final Opening approved = policy.request("approved", expiry);
+    private final Opening amendment = policy.amendment("open", expiry);
     private final List<Throwable> moduleErrors = new ArrayList<>();
     private final Chain chain = new Chain(
             genesis, BuiltInModules.MODULES, SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
@@ -94,11 +103,34 @@ final class ExecutionTarget implements FuzzTarget {
                         registration("alice/b"),
                         registration("alice/c"),
                         registration("alice/x"),
+                        policy.publish().encode(),
+                        policy.open(open).encode(),
+                        policy.open(approved).encode(),
+                        policy.vote(approved, 1, Choice.APPROVE).encode(),
+                        policy.open(amendment).encode(),
+                        revoked.publish().encode(),
+                        revoked.reportStolen().encode(),
                         secret("t", genesis.time().plus(Duration.ofMillis(2_500))),
                         secret("u", expiry),
                         KvCalls.put("alice/k", Bytes.ofText("v")).encode()));
         setUp(1, registrations);
         setUp(2, transaction(VOTER.publicKey(), List.of(commit("t"))));
+    }
+
+    /** Each of these succeeds, except the pruning, which comes before the end of the retention. */
+    private List<Operation> approvalCalls() {
+        return List.of(
+                new SoloPolicy(genesis.chain(), "alice/new", VOTER).publish(),
+                policy.open(policy.request("new", expiry)),
+                policy.open(policy.amendment("new", expiry)),
+                policy.vote(open, 1, Choice.APPROVE),
+                policy.vote(open, 1, Choice.REJECT),
+                policy.vote(approved, 2, Choice.WITHDRAW),
+                policy.vote(amendment, 1, Choice.APPROVE),
+                policy.cancel(open),
+                policy.reportStolen(),
+                revoked.lift(OWNER),
+                policy.prune(open));
     }
 
     private static byte[] registration(String instance) {
@@ -133,6 +165,8 @@ final class ExecutionTarget implements FuzzTarget {
     @Override
     public List<byte[]> seeds() throws IOException {
         List<byte[]> seeds = new ArrayList<>(List.of(secret("w", expiry), commit("u")));
+        approvalCalls().forEach(call -> seeds.add(call.encode()));
+
         for (String line :
                 Files.readAllLines(Path.of("../modules/src/test/resources/io/quorate/modules/operations.txt"))) {
             seeds.add(HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)));

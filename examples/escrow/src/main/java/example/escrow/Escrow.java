@@ -87,6 +87,8 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
         }
         // The opener of a topic chooses its rules. So it must be opened first, and its rules are checked.
         Decisions.find(context, terms.getDecision())
+                // Whoever may write its topic can cancel a signed decision, which would refund without a vote.
+                .filter(decision -> !decision.isSigned())
                 .map(Decision::rules)
                 .filter(rules -> rules.quorum() == QuorumKind.SUPERMAJORITY && rules.weighting() == Weighting.EQUAL)
                 .filter(rules -> rules.listsExactly(terms.getElectorsList()))

@@ -524,7 +524,7 @@
             <environmentVariables>
               <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
             </environmentVariables>
-            <excludedEnvironmentVariables>QUORATE_PROFILE,QUORATE_CLIENT_CONFIG,QUORATE_CLIENT_RPC,QUORATE_CLIENT_RPC_TOKEN_FILE,QUORATE_CLIENT_RPC_CA_FILE,QUORATE_CLIENT_CHAIN,QUORATE_CLIENT_INSTANCE,QUORATE_CLIENT_KEY_FILE,QUORATE_CLIENT_SSH_KEY</excludedEnvironmentVariables>
+            <excludedEnvironmentVariables>QUORATE_PROFILE,QUORATE_CLIENT_CONFIG,QUORATE_CLIENT_RPC,QUORATE_CLIENT_RPC_TOKEN_FILE,QUORATE_CLIENT_RPC_CA_FILE,QUORATE_CLIENT_CHAIN,QUORATE_CLIENT_POLICY,QUORATE_CLIENT_INSTANCE,QUORATE_CLIENT_KEY_FILE,QUORATE_CLIENT_SSH_KEY</excludedEnvironmentVariables>
           </configuration>
         </plugin>
         <plugin>

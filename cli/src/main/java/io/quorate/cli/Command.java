@@ -1,5 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.cli.approvals.ApprovalCommand;
+import io.quorate.cli.approvals.ApproveCommand;
+import io.quorate.cli.approvals.PolicyCommand;
+import io.quorate.cli.approvals.RejectCommand;
+import io.quorate.cli.approvals.RequestCommand;
+import io.quorate.cli.approvals.WithdrawCommand;
 import io.quorate.cli.audit.ForensicsCommand;
 import io.quorate.cli.audit.ReceiptCommand;
 import io.quorate.cli.audit.VerifyCommand;
@@ -53,6 +59,12 @@ enum Command {
     INSTANCE(Group.DECISIONS),
     DECISION(Group.DECISIONS),
     VOTE(Group.DECISIONS),
+    POLICY(Group.DECISIONS),
+    REQUEST(Group.DECISIONS),
+    APPROVE(Group.DECISIONS),
+    REJECT(Group.DECISIONS),
+    WITHDRAW(Group.DECISIONS),
+    APPROVAL(Group.DECISIONS),
     GATE(Group.DECISIONS),
     RECEIPT(Group.DECISIONS),
     VERIFY(Group.DECISIONS),
@@ -116,7 +128,9 @@ enum Command {
 
     /** Whether the command creates and verifies so few signatures that loading a native library would take longer. */
     boolean usesFewSignatures() {
-        return EnumSet.of(INSTANCE, DECISION, VOTE, KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY, GENESIS)
+        return EnumSet.of(
+                        INSTANCE, DECISION, VOTE, POLICY, REQUEST, APPROVAL, KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY,
+                        GENESIS)
                 .contains(this);
     }
 
@@ -146,6 +160,12 @@ enum Command {
             case INSTANCE -> new InstanceCommand(terminal).specification();
             case DECISION -> new DecisionCommand(terminal).specification();
             case VOTE -> new VoteCommand(terminal);
+            case POLICY -> new PolicyCommand(terminal).specification();
+            case REQUEST -> new RequestCommand(terminal);
+            case APPROVE -> new ApproveCommand(terminal);
+            case REJECT -> new RejectCommand(terminal);
+            case WITHDRAW -> new WithdrawCommand(terminal);
+            case APPROVAL -> new ApprovalCommand(terminal).specification();
             case GATE -> new GateCommand(terminal);
             case KV -> new KvCommand(terminal);
             case CALL -> new CallCommand(terminal);

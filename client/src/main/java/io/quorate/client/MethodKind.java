@@ -21,6 +21,7 @@ enum MethodKind {
                     "approvals.policy",
                     "approvals.waiting",
                     "approvals.list",
+                    "approvals.ended",
                     "approvals.get",
                     "approvals.statement",
                     "kv.get",

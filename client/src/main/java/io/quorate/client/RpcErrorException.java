@@ -63,6 +63,11 @@ public final class RpcErrorException extends Exception {
         return millis.isIntegralNumber() ? Optional.of(Duration.ofMillis(millis.longValue())) : Optional.empty();
     }
 
+    /** Whether the node lacks a block that a receipt needs, such as the trusted one. Waiting does not help, but another node may. */
+    public boolean isUnprovable() {
+        return code == NOT_FOUND && data("code").filter("UNPROVABLE"::equals).isPresent();
+    }
+
     JsonNode details() {
         return data;
     }
@@ -73,7 +78,7 @@ public final class RpcErrorException extends Exception {
             case STALE, OVERLOADED, NO_INSTANCE_KEY, STORAGE_FAILED, INTERNAL_ERROR -> true;
             case TRANSACTION_REFUSED ->
                 data("code").filter(NODE_REFUSALS::contains).isPresent();
-            case NOT_FOUND -> data.has("txId"); // its block may be pruned here
+            case NOT_FOUND -> data.has("txId") || isUnprovable(); // a block may be pruned here
             default -> false;
         };
     }

@@ -35,10 +35,9 @@ public final class ApprovalAnswers {
 
             @Doc(AsOf.DOC) AsOf asOf) {}
 
-    /** The result of {@code approvals.list}. */
+    /** The result of {@code approvals.list} and {@code approvals.ended}. */
     public record Listed(
-            @Doc("the standing attempt of each name, in the order of the names")
-            List<AttemptSummary> attempts,
+            @Doc("the attempts") List<AttemptSummary> attempts,
 
             @Doc("pass this as after to continue; absent at the end")
             Optional<String> next,

@@ -94,7 +94,8 @@ public record AttemptJson(
         /** Its key has since been reported as stolen. */
         STOLEN;
 
-        static Standing of(Attempt attempt, VoterKey key) {
+        /** What has become of the last statement of a key. */
+        public static Standing of(Attempt attempt, VoterKey key) {
             if (attempt.stands(key)) {
                 return STANDS;
             }

@@ -1,5 +1,7 @@
 package io.quorate.cli.audit;
 
+import io.quorate.cli.options.ApprovalQueryOptions;
+import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ConsistencyOptions;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Option;
 /** {@code quorate receipt}: fetches a receipt, which proves offline what the network decided. */
 @Command(
         name = "receipt",
-        header = "Fetch a receipt for a decision, key or transaction, to check with quorate verify.",
+        header = "Fetch a receipt for a request, decision, key or transaction, to check with quorate verify.",
         description = "%nThe node builds the receipt from its latest finalized state. A receipt can also prove that a"
                 + " decision or key does not exist or, with --expiry, that a transaction was not executed. That"
                 + " proof is available from one or two minutes after the expiry until ten minutes after it.%n",
@@ -37,6 +39,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
+            "  quorate receipt --policy PIN --request release-7 --out approval.receipt",
             "  quorate receipt --decision upgrade-7 --out decision.receipt",
             "  quorate receipt --key colour > colour.receipt",
             "  quorate receipt --table escrow/holds --key acme/order-1 --out payout.receipt",
@@ -66,6 +69,12 @@ public final class ReceiptCommand implements Callable<Integer> {
 
     /** Options that say what the receipt is about. Exactly one is needed. */
     public static final class Subject {
+        @Option(names = "--request", paramLabel = "NAME", description = "With --policy: the request of this name.")
+        private Optional<String> request = Optional.empty();
+
+        @Mixin
+        private final PolicyOption policy = new PolicyOption();
+
         @Option(names = "--decision", paramLabel = "TOPIC", description = "The decision on this topic.")
         private Optional<String> decision = Optional.empty();
 
@@ -95,11 +104,14 @@ public final class ReceiptCommand implements Callable<Integer> {
             if (expiry.isPresent() && transaction.isEmpty()) {
                 throw OperatorException.usage("--expiry requires --tx");
             }
-            if (Stream.of(decision, key, transaction)
+            if (Stream.of(request, decision, key, transaction)
                             .filter(Optional::isPresent)
                             .count()
                     != 1) {
-                throw OperatorException.usage("receipt: specify exactly one of --decision, --key, --tx");
+                throw OperatorException.usage("receipt: specify exactly one of --request, --decision, --key, --tx");
+            }
+            if (request.isPresent()) {
+                return new About.Attempts(policy.pin(), ApprovalQueryOptions.requireName(request.get()));
             }
             if (decision.isPresent()) {
                 return new About.Decision(decision.get());
@@ -169,6 +181,7 @@ public final class ReceiptCommand implements Callable<Integer> {
         }
         terminal.print("wrote " + file + " as of block " + receipt.proven().height() + ": check it with quorate"
                 + " verify " + file + " --chain GENESIS"
+                + (about instanceof About.Attempts ? " --policy PIN --request NAME --file FILE" : "")
                 + pin.map(block -> " --trusted " + block).orElse(""));
         return 0;
     }

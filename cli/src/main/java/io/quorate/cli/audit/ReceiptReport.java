@@ -13,6 +13,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Receipt;
 
 /** Prints what {@code quorate verify} found out about a receipt. Of a refused one it prints no content. */
 record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, boolean json) {
@@ -23,6 +24,30 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
             return;
         }
         show(outcome);
+        if (outcome instanceof Outcome.Proven proven && proven.claim() instanceof Receipt.Entries) {
+            terminal.print(
+                    "note: this is no approval, and no approver's signature was checked: pass --policy and --request");
+        }
+    }
+
+    /** The verdict comes first. The validators' word comes last, as the verdict does not rest on it alone. */
+    void print(ApprovalReport approval) {
+        if (json) {
+            terminal.print(approval.json()
+                    .<ObjectNode>setAll(described(approval.outcome()))
+                    .toPrettyString());
+            return;
+        }
+        terminal.show(approval.verdict());
+        approval.printDetails(terminal);
+        if (approval.outcome() instanceof Outcome.Proven proven) {
+            terminal.print("receipt    " + Statement.of(proven, schemas));
+            if (approval.result().isApproved() && approval.query().maxAge().isEmpty()) {
+                terminal.print(
+                        "note: the receipt cannot show a withdrawal or a theft after its block; limit its age with --max-age");
+            }
+            printAssumptions(proven);
+        }
     }
 
     private void show(Outcome outcome) {

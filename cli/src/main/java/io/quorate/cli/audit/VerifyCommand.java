@@ -1,8 +1,12 @@
 package io.quorate.cli.audit;
 
+import io.quorate.cli.options.ApprovalQueryOptions;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.ApprovalQuery;
+import io.quorate.client.ApprovalReceipts;
+import io.quorate.client.ApprovalResult;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.node.config.Chains;
@@ -15,6 +19,8 @@ import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -27,13 +33,14 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         header = "Verify a receipt offline against the genesis file, or a node's database and journal.",
         description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a"
-                + " usage error."
+                + " usage error. To check an approval, pass --policy, --request and the artifact's --file. The command then verifies the signatures of the approvers and of each amendment since the pin, and the status is 0 only if the request is approved."
                 + " To decode an entry of a module that an upgrade added or changed, pass its jar with --module.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
             "  quorate verify decision.receipt --chain genesis.json",
+            "  quorate verify approval.receipt --chain genesis.json --policy PIN --request release-7 --file app.tar.gz",
             "  quorate verify --base-path /var/lib/quorate --chain genesis.json"
         })
 public final class VerifyCommand implements Callable<Integer> {
@@ -59,6 +66,29 @@ public final class VerifyCommand implements Callable<Integer> {
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
 
+    @Option(
+            names = "--request",
+            paramLabel = "NAME",
+            description = "With --policy: the name of the request that must be approved.")
+    private Optional<String> request = Optional.empty();
+
+    @Mixin
+    private final ApprovalQueryOptions query = new ApprovalQueryOptions();
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description =
+                    "For an audit: check the approval's validity at this time, such as 2027-03-01T12:00:00Z, instead of now. Withdrawals and thefts always apply.")
+    private Optional<String> auditTime = Optional.empty();
+
+    @Option(
+            names = "--export",
+            paramLabel = "DIR",
+            description =
+                    "Whatever the verdict, write the request's statements, their signatures and an allowed_signers file to this new directory, for ssh-keygen -Y verify.")
+    private Optional<Path> export = Optional.empty();
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -74,15 +104,59 @@ public final class VerifyCommand implements Callable<Integer> {
         if (file.isPresent() == basePath.isPresent()) {
             throw OperatorException.usage("verify: specify either a receipt file or --base-path DIR");
         }
+        if (request.isEmpty() && (query.hasDemands() || auditTime.isPresent() || export.isPresent())) {
+            throw OperatorException.usage("to check an approval, name its request with --request NAME");
+        }
+        if (basePath.isPresent() && request.isPresent()) {
+            throw OperatorException.usage("--request requires a receipt file, not --base-path");
+        }
         if (basePath.isPresent()) {
             return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.pin()) ? 0 : 1;
         }
         Genesis genesis = Chains.load(chain);
         ReceiptReport report = new ReceiptReport(genesis, modules.schemas(genesis), terminal, json);
         Optional<Pin> pin = trusted.pin();
+        if (request.isPresent()) {
+            return checkApproval(new ApprovalReceipts(genesis, pin), request.get(), report);
+        }
+        if (query.hasPolicy()) {
+            // Success must never be mistaken for an approval.
+            throw OperatorException.usage("--policy requires --request NAME");
+        }
         Outcome outcome = new OfflineVerifier(genesis).verify(bytes(file.orElseThrow()), pin);
         report.print(outcome);
         return outcome instanceof Outcome.Proven ? 0 : 1;
+    }
+
+    private int checkApproval(ApprovalReceipts receipts, String name, ReceiptReport report) {
+        Optional<SignatureExport> files = export.map(SignatureExport::new);
+        files.ifPresent(SignatureExport::requireEmpty);
+        ApprovalQuery asked = query.read(name, Optional.empty()).get();
+        if (auditTime.isPresent()) {
+            asked = asked.validAt(timestamp(auditTime.get()));
+        }
+        ApprovalResult result = receipts.verify(bytes(file.orElseThrow()), asked);
+        ApprovalReport approval = new ApprovalReport(result, asked);
+        report.print(approval);
+        if (files.isPresent() && result.shown().isPresent()) {
+            // With --json, standard output holds only the JSON.
+            files.get()
+                    .write(result.shown().get().attempt(), approval.verdict())
+                    .forEach((json ? terminal.err() : terminal.out())::println);
+        } else if (files.isPresent()) {
+            terminal.err()
+                    .println(
+                            "quorate: nothing was exported, because the receipt shows no authentic request of this name");
+        }
+        return result.isApproved() ? 0 : 1;
+    }
+
+    private static Instant timestamp(String text) {
+        try {
+            return Instant.ofEpochMilli(Instant.parse(text).toEpochMilli());
+        } catch (DateTimeException | ArithmeticException e) {
+            throw OperatorException.usage("--at " + text + ": expected a timestamp such as 2027-03-01T12:00:00Z");
+        }
     }
 
     private static byte[] bytes(Path file) {

@@ -8,15 +8,12 @@ import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
-import io.quorate.client.AccessException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Electorate;
-import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,9 +26,6 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
         implements DecisionWait.Poller {
     private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node's receipt is for an older state";
-
-    /** Non-retryable errors: an invalid request, method or parameter, or a missing permission. */
-    private static final List<Integer> NON_RETRYABLE = List.of(-32600, -32601, -32602, -32007);
 
     /** Upper bound on the JSON length of a decision's votes. */
     private static final long MAX_CHARACTERS = 64 << 20;
@@ -49,17 +43,10 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
             }
             return needsReceipt ? withReceipt(bounded, decision) : new DecisionWait.Closed(decision, Optional.empty());
         } catch (RpcErrorException e) {
-            if (NON_RETRYABLE.contains(e.code())) {
-                throw OperatorException.failure(String.valueOf(e.getMessage()), e);
-            }
-            boolean unopened = e.code() == NOT_FOUND;
-            return new DecisionWait.Waiting(Optional.empty(), unopened ? unopened() : RpcClient.describe(e));
+            String reason = Polling.reasonToWait(e);
+            return new DecisionWait.Waiting(Optional.empty(), e.code() == NOT_FOUND ? unopened() : reason);
         } catch (IOException e) {
-            if (AccessException.isPermanent(e)) {
-                throw client.unreachable(e);
-            }
-            return new DecisionWait.Waiting(
-                    Optional.empty(), String.valueOf(client.unreachable(e).getMessage()));
+            return new DecisionWait.Waiting(Optional.empty(), Polling.reasonToWait(e, client));
         }
     }
 
@@ -108,12 +95,7 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
 
     private DecisionWait.PollResult proven(RpcClient bounded, ReceiptTrust trust)
             throws RpcErrorException, IOException, InterruptedException {
-        Receipt receipt;
-        try {
-            receipt = trust.fetch(new QuorateClient(bounded.connection()), new About.Decision(topic));
-        } catch (RpcErrorException e) {
-            return noReceipt(e);
-        }
+        Receipt receipt = trust.fetch(new QuorateClient(bounded.connection()), new About.Decision(topic));
         Optional<DecisionJson> decision = ReceiptTrust.decision(
                         trust.verify(receipt, "the decision " + Quoted.of(topic)))
                 .map(DecisionJson::whole);
@@ -128,12 +110,7 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
     /** Adds a receipt, unverified, to what the node reported. */
     private DecisionWait.PollResult withReceipt(RpcClient bounded, DecisionJson reported)
             throws RpcErrorException, IOException, InterruptedException {
-        Receipt receipt;
-        try {
-            receipt = new QuorateClient(bounded.connection()).receipt(new About.Decision(topic), Optional.empty());
-        } catch (RpcErrorException e) {
-            return noReceipt(e);
-        }
+        Receipt receipt = new QuorateClient(bounded.connection()).receipt(new About.Decision(topic), Optional.empty());
         // After a failover the receipt may come from a node that is behind.
         return showsClosed(receipt)
                 ? new DecisionWait.Closed(reported, Optional.of(receipt))
@@ -151,13 +128,5 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
         } catch (IllegalArgumentException e) {
             throw new IOException("the node's receipt has a malformed decision", e);
         }
-    }
-
-    /** Here NOT_FOUND is not about the decision: a block of the proof, such as the trusted one, is missing. */
-    private static DecisionWait.PollResult noReceipt(RpcErrorException e) throws RpcErrorException {
-        if (e.code() != NOT_FOUND) {
-            throw e;
-        }
-        return new DecisionWait.Waiting(Optional.empty(), "the node returned no receipt: " + RpcClient.describe(e));
     }
 }

@@ -4,12 +4,11 @@ import io.quorate.api.rpc.DecisionJson;
 import io.quorate.protocol.types.Receipt;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Waits until a decision is closed, whatever happens to the node meanwhile. */
-record DecisionWait(Poller poller, Clock clock, Consumer<String> progress) {
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-
+record DecisionWait(Poller poller, Polling.Clock clock, Consumer<String> progress) {
     /** Polls the decision once. */
     interface Poller {
         /**
@@ -28,25 +27,6 @@ record DecisionWait(Poller poller, Clock clock, Consumer<String> progress) {
 
     /** The decision is still open or not yet opened, or no node is available. */
     record Waiting(Optional<DecisionJson> decision, String reason) implements PollResult {}
-
-    /** A monotonic clock that tests can replace. */
-    interface Clock {
-        Clock SYSTEM = new Clock() {
-            @Override
-            public long nanos() {
-                return System.nanoTime();
-            }
-
-            @Override
-            public void pause(Duration duration) throws InterruptedException {
-                Thread.sleep(duration.toMillis());
-            }
-        };
-
-        long nanos();
-
-        void pause(Duration duration) throws InterruptedException;
-    }
 
     /**
      * How the wait ended.
@@ -72,28 +52,18 @@ record DecisionWait(Poller poller, Clock clock, Consumer<String> progress) {
 
     /** Waits until the decision is closed or the limit, if any, expires. Polls at least once. */
     Outcome until(Optional<Duration> limit) throws InterruptedException {
-        long start = clock.nanos();
-        Optional<DecisionJson> known = Optional.empty();
-        String lastReason = "";
-        while (true) {
+        AtomicReference<PollResult> latest = new AtomicReference<>(new Waiting(Optional.empty(), ""));
+        Optional<String> reason = new Polling(clock, progress).until(limit, () -> {
             PollResult answer = poller.poll();
-            if (answer instanceof Closed closed) {
-                return new Outcome(true, Optional.of(closed.decision()), closed.receipt(), "");
+            if (!(answer instanceof Waiting waiting) || waiting.decision().isPresent()) {
+                latest.set(answer);
             }
-            Waiting waiting = (Waiting) answer;
-            if (waiting.decision().isPresent()) {
-                known = waiting.decision();
-            }
-            if (!waiting.reason().equals(lastReason)) {
-                lastReason = waiting.reason();
-                progress.accept("waiting: " + lastReason);
-            }
-            Duration passed = Duration.ofNanos(clock.nanos() - start);
-            Duration left = limit.map(whole -> whole.minus(passed)).orElse(POLL_INTERVAL);
-            if (left.isNegative() || left.isZero()) {
-                return new Outcome(false, known, Optional.empty(), lastReason);
-            }
-            clock.pause(left.compareTo(POLL_INTERVAL) < 0 ? left : POLL_INTERVAL);
+            return answer instanceof Waiting waiting ? Optional.of(waiting.reason()) : Optional.empty();
+        });
+        if (reason.isPresent()) {
+            return new Outcome(false, ((Waiting) latest.get()).decision(), Optional.empty(), reason.get());
         }
+        Closed closed = (Closed) latest.get();
+        return new Outcome(true, Optional.of(closed.decision()), closed.receipt(), "");
     }
 }

@@ -5,6 +5,8 @@ import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Names;
+import io.quorate.cli.audit.ApprovalReport;
+import io.quorate.cli.options.ApprovalQueryOptions;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ClientOptions;
@@ -12,37 +14,44 @@ import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.ApprovalQuery;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Receipt;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate gate}: waits for a decision, and reports its outcome in the exit status. */
+/** {@code quorate gate}: waits for an approval or a decision, and reports its outcome in the exit status. */
 @Command(
         name = "gate",
-        header = "Wait until a decision is closed, and report the outcome in the exit status.",
+        header = "Wait until an artifact is approved, and report the outcome in the exit status.",
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
-            "0:Decided for the expected value.",
-            GateCommand.REJECTED + ":Closed in any other way.",
+            "0:The request is approved. With --any-rules: decided for the expected value.",
+            GateCommand.REJECTED
+                    + ":The request is not approved, and no longer waits for votes. With --any-rules: closed in any other way.",
             GateCommand.TIMED_OUT + ":Timed out.",
             GateCommand.FAILED + ":The command failed."
         },
         description = {
-            "%nThe command also waits for a decision that is not open yet, and retries while no node is reachable.%n"
+            "%nThe command verifies the approvers' own signatures from the pin of --policy, as quorate verify does, and accepts only a receipt that is at most --max-age old, by default 5m.",
+            "It says whose votes are missing, also waits for a request that is not open yet, and retries while no node is reachable. If waiting cannot help, it ends at once and says why.%n"
         },
         sortOptions = false,
-        footer = {"", "Example:", "  quorate gate acme/release-7 --any-rules --timeout 2h --chain genesis.json"})
+        footer = {
+            "",
+            "Example:",
+            "  quorate gate release-7 --policy PIN --file app.tar.gz --timeout 2h --chain genesis.json"
+        })
 public final class GateCommand implements Callable<Integer> {
     static final int REJECTED = 1;
     static final int TIMED_OUT = 3;
@@ -51,16 +60,24 @@ public final class GateCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "TOPIC", description = "The decision's full topic.")
+    @Parameters(
+            paramLabel = "NAME",
+            description = "The name of the request. With --any-rules: the full topic of a decision.")
     private String topic = "";
 
-    @Option(names = "--expect", paramLabel = "VALUE", description = "The expected result. Default: approve.")
-    private String expected = "approve";
+    @Mixin
+    private final ApprovalQueryOptions query = new ApprovalQueryOptions();
+
+    @Option(
+            names = "--expect",
+            paramLabel = "VALUE",
+            description = "With --any-rules: the expected result. Default: approve.")
+    private Optional<String> value = Optional.empty();
 
     @Option(
             names = "--any-rules",
             description =
-                    "Wait until the decision is closed, and accept its result whoever voted and by whatever rules. This is no approval.")
+                    "Instead of --policy: wait until a decision is closed, and accept its result whoever voted and by whatever rules. This is no approval.")
     private boolean anyRules;
 
     @Option(
@@ -79,7 +96,7 @@ public final class GateCommand implements Callable<Integer> {
             names = "--chain",
             paramLabel = "GENESIS|NAME",
             description =
-                    "Accept only an outcome that is proven against this genesis. Without it, the node is trusted.")
+                    "Accept only an outcome that is proven against this genesis. Required with --policy. Without it, the node is trusted.")
     private Optional<String> chain = Optional.empty();
 
     @Mixin
@@ -109,37 +126,69 @@ public final class GateCommand implements Callable<Integer> {
         Optional<Duration> limit = timeout.map(
                 text -> OperatorException.check("--timeout: \"" + text + "\" ", () -> Durations.parseWithDays(text)));
         Optional<ReceiptTrust> given = trusted.receipts(chain);
-        if (!anyRules) {
+        if (query.hasPolicy() == anyRules) {
             throw OperatorException.usage(
-                    "gate: specify --any-rules to accept the result whoever voted and by whatever rules");
+                    "gate: specify either --policy PIN, which says whose approval counts, or --any-rules to accept the result of a decision");
         }
+        if (anyRules ? query.hasDemands() : value.isPresent()) {
+            throw OperatorException.usage(
+                    anyRules
+                            ? "--file, --path, --subject, --max-age and --accept-older-versions require --policy"
+                            : "--expect requires --any-rules");
+        }
+        if (anyRules) {
+            return awaitDecision(given, limit);
+        }
+        return awaitApproval(
+                given.orElseThrow(() -> OperatorException.usage(
+                        "--policy requires --chain: without the genesis nothing can be verified")),
+                limit);
+    }
+
+    private int awaitApproval(ReceiptTrust trust, Optional<Duration> limit) throws InterruptedException {
+        Supplier<ApprovalQuery> queries = query.read(topic, Optional.of(ReceiptTrust.RECENT));
+        ApprovalWatch watch = new ApprovalWatch(client(limit), trust, queries);
+        Optional<String> unfinished = new Polling(Polling.Clock.SYSTEM, this::progress).until(limit, watch);
+        Optional<ApprovalReport> report = watch.latest().map(ApprovalWatch.Seen::report);
+        if (unfinished.isEmpty()) {
+            write(watch.latest().orElseThrow().receipt());
+        }
+        String verdict = unfinished
+                .map(this::timedOut)
+                .orElseGet(
+                        () -> report.orElseThrow().verdict() + " (proven " + TrustedOption.from(trust.trusted()) + ")");
+        boolean approved = unfinished.isEmpty() && report.orElseThrow().result().isApproved();
+        ObjectNode answer = report.map(ApprovalReport::json)
+                .orElseGet(Json::object)
+                .setAll(answer(approved, unfinished.isEmpty(), Optional.of(trust), verdict));
+        if (!node.printed(answer, terminal)) {
+            terminal.show(verdict);
+            report.ifPresent(found -> found.printDetails(terminal));
+        }
+        return exitStatus(approved, unfinished.isEmpty());
+    }
+
+    private int awaitDecision(Optional<ReceiptTrust> given, Optional<Duration> limit) throws InterruptedException {
         // Otherwise the node would choose whose topic is meant.
         if (given.filter(trust -> !trust.genesis().development()).isPresent()
                 && Names.member(topic).isEmpty()) {
             throw OperatorException.usage("gate: " + Quoted.of(topic) + " is not a full topic: write MEMBER/NAME");
         }
         DecisionProbe probe = new DecisionProbe(client(limit), topic, file.isPresent(), given);
-        DecisionWait.Outcome outcome = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress).until(limit);
+        DecisionWait.Outcome outcome = new DecisionWait(probe, Polling.Clock.SYSTEM, this::progress).until(limit);
         outcome.receipt().ifPresent(this::write);
         return report(outcome, given);
     }
 
     /** Prints the outcome, and returns the exit status. */
     private int report(DecisionWait.Outcome outcome, Optional<ReceiptTrust> trust) {
-        boolean passed = outcome.decided(expected);
-        boolean proven = outcome.closed() && trust.isPresent();
-        Optional<Pin> pin = trust.flatMap(ReceiptTrust::trusted);
+        boolean passed = outcome.decided(expected());
         String verdict = outcome.closed()
-                ? verdict(outcome) + (proven ? " (proven " + TrustedOption.from(pin) + ")" : "")
-                : "TIMED OUT: no outcome of " + Quoted.of(topic) + " is known after " + timeout.orElseThrow() + ": "
-                        + outcome.reason();
-        ObjectNode answer = Json.object()
-                .put("approved", passed)
-                .put("timedOut", !outcome.closed())
-                .put("proven", proven)
-                .put("pinned", proven && pin.isPresent())
-                .put("anyRules", anyRules)
-                .put("verdict", verdict);
+                ? verdict(outcome)
+                        + trust.map(given -> " (proven " + TrustedOption.from(given.trusted()) + ")")
+                                .orElse("")
+                : timedOut(outcome.reason());
+        ObjectNode answer = answer(passed, outcome.closed(), trust, verdict);
         outcome.decision().ifPresent(decision -> answer.set("decision", Json.of(decision)));
         if (!node.printed(answer, terminal)) {
             terminal.show(verdict);
@@ -148,7 +197,30 @@ public final class GateCommand implements Callable<Integer> {
                 terminal.print("note: this is the node's word; nothing is verified without --chain");
             }
         }
-        if (!outcome.closed()) {
+        return exitStatus(passed, outcome.closed());
+    }
+
+    private String expected() {
+        return value.orElse("approve");
+    }
+
+    private String timedOut(String reason) {
+        return "TIMED OUT: no outcome of " + Quoted.of(topic) + " is known after " + timeout.orElseThrow() + ": "
+                + reason;
+    }
+
+    private ObjectNode answer(boolean passed, boolean ended, Optional<ReceiptTrust> trust, String verdict) {
+        return Json.object()
+                .put("approved", passed)
+                .put("timedOut", !ended)
+                .put("proven", ended && trust.isPresent())
+                .put("pinned", ended && trust.flatMap(ReceiptTrust::trusted).isPresent())
+                .put("anyRules", anyRules)
+                .put("verdict", verdict);
+    }
+
+    private static int exitStatus(boolean passed, boolean ended) {
+        if (!ended) {
             return TIMED_OUT;
         }
         return passed ? 0 : REJECTED;
@@ -176,6 +248,7 @@ public final class GateCommand implements Callable<Integer> {
 
     private String verdict(DecisionWait.Outcome outcome) {
         String name = Quoted.of(topic);
+        String expected = expected();
         if (outcome.decided(expected)) {
             return "PASSED: " + name + " is decided: " + Quoted.of(expected)
                     + ", by electors and rules that were not checked";

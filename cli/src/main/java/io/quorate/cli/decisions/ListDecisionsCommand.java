@@ -5,16 +5,13 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.ListedDecision;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.text.Quoted;
+import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.client.AccessException;
-import io.quorate.client.RpcErrorException;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.node.config.OperatorException;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +35,6 @@ import picocli.CommandLine.Option;
             "  quorate decision list --status decided --prefix acme/"
         })
 final class ListDecisionsCommand implements Callable<Integer> {
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final String METHOD = "system.quorum.list";
 
     private final Terminal terminal;
@@ -93,7 +89,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
             terminal.err().println("no decision matches");
         }
         if (follow) {
-            follow(feed, client);
+            Following.run(client, terminal, () -> feed.poll().forEach(this::print));
         }
         return 0;
     }
@@ -105,29 +101,6 @@ final class ListDecisionsCommand implements Callable<Integer> {
         }
         prefix.ifPresent(text -> filters.put("prefix", text));
         return filters;
-    }
-
-    /** Returns only once nobody reads the output. */
-    private void follow(DecisionFeed feed, RpcClient client) throws InterruptedException {
-        String previous = "";
-        while (!terminal.out().checkError()) {
-            Thread.sleep(POLL_INTERVAL.toMillis());
-            String problem = "";
-            try {
-                feed.poll().forEach(this::print);
-            } catch (RpcErrorException e) {
-                problem = RpcClient.describe(e);
-            } catch (IOException e) {
-                if (AccessException.isPermanent(e)) {
-                    throw client.unreachable(e);
-                }
-                problem = String.valueOf(client.unreachable(e).getMessage());
-            }
-            if (!problem.equals(previous)) {
-                terminal.messages().show(problem.isEmpty() ? "following again" : "retrying: " + problem);
-            }
-            previous = problem;
-        }
     }
 
     private void print(ListedDecision decision) {

@@ -6,7 +6,6 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
-import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
@@ -55,17 +54,17 @@ final class Demonstration {
         terminal.print("Final on all " + nodes.size()
                 + ": the decision can no longer change, and every validator can prove it.");
         terminal.print("");
-        new ApprovalDemonstration(terminal, genesis, List.of(at(0), at(1), at(2)), releaseTopic()).run();
+        new ApprovalDemonstration(terminal, genesis, List.of(at(0), at(1), at(2)), release()).run();
     }
 
     /** The command that shows the approval while the validators run. */
     String showCommand() {
-        return "quorate decision show " + releaseTopic() + " --rpc "
-                + at(nodes.size() - 1).process().rpcUrl();
+        return "quorate approval show " + release() + " --policy " + ApprovalDemonstration.policyOf(at(0).name())
+                + " --rpc " + at(nodes.size() - 1).process().rpcUrl();
     }
 
-    private String releaseTopic() {
-        return Names.of(at(0).name(), "release-" + run);
+    private String release() {
+        return "release-" + run;
     }
 
     private DemoNode at(int index) {

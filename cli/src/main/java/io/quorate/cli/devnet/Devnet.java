@@ -86,7 +86,14 @@ final class Devnet implements AutoCloseable {
                 }
                 validators.add(ValidatorProcess.start(
                         directory,
-                        Stream.concat(identity.arguments().stream(), jars.stream())
+                        Stream.of(
+                                        identity.arguments(),
+                                        jars,
+                                        List.of(
+                                                "--policies",
+                                                ApprovalDemonstration.policyOf(
+                                                        identities.get(0).name())))
+                                .flatMap(List::stream)
                                 .toList(),
                         identity.name(),
                         chain,

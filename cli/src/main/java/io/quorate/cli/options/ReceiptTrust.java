@@ -34,13 +34,18 @@ public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
     public Outcome.Proven verify(Receipt receipt, String what) {
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt, trusted);
         if (outcome instanceof Outcome.Unproven refused) {
-            throw OperatorException.failure("the node's receipt for " + what + " failed verification at check "
-                    + refused.check().id() + ": " + refused.reason()
-                    + (refused.check() == Check.CHAIN
-                            ? "; check that --chain names the genesis of this node's network"
-                            : ""));
+            throw refused(refused, what);
         }
         return (Outcome.Proven) outcome;
+    }
+
+    /** The error for a node's receipt that proves nothing. */
+    public static OperatorException refused(Outcome.Unproven refusal, String what) {
+        return OperatorException.failure("the node's receipt for " + what + " failed verification at check "
+                + refusal.check().id() + ": " + refusal.reason()
+                + (refusal.check() == Check.CHAIN
+                        ? "; check that --chain names the genesis of this node's network"
+                        : ""));
     }
 
     /**

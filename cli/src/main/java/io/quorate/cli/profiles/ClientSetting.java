@@ -12,6 +12,7 @@ enum ClientSetting {
     RPC_TOKEN_FILE,
     RPC_CA_FILE,
     CHAIN,
+    POLICY,
     INSTANCE,
     KEY_FILE,
     SSH_KEY;
@@ -34,7 +35,7 @@ enum ClientSetting {
     /** Whether this value of the setting names a file. */
     boolean isPath(String value) {
         return switch (this) {
-            case RPC, INSTANCE -> false;
+            case RPC, POLICY, INSTANCE -> false;
             case CHAIN -> !Chains.NAMES.contains(value);
             case RPC_TOKEN_FILE, RPC_CA_FILE, KEY_FILE, SSH_KEY -> true;
         };

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate profile}: edits and shows the file of profiles. */
 @Command(
         name = "profile",
-        header = "Save the options of client commands: URLs, token, genesis, instance and key.",
+        header = "Save the options of client commands: URLs, token, genesis, policy, instance and key.",
         description = {
             "%nA client command takes each of these options from its command line, or else from a variable such as"
                     + " QUORATE_CLIENT_RPC, or else from a profile: the one that --profile or QUORATE_PROFILE names,"
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:",
             "  quorate profile set work --rpc https://node.example.org:9944 --rpc-token-file ann.token \\",
-            "      --chain genesis.json --instance acme/ann --ssh-key ~/.ssh/id_ed25519.pub"
+            "      --chain genesis.json --policy PIN --ssh-key ~/.ssh/id_ed25519.pub"
         })
 public final class ProfileCommand {
     private static final String NAME_HELP = "The profile's name.";

@@ -1,6 +1,7 @@
 package io.quorate.cli.profiles;
 
 import io.quorate.api.text.Nearest;
+import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
@@ -38,6 +39,12 @@ final class ProfileOptions {
             paramLabel = "GENESIS|NAME",
             description = "The genesis to sign for and to verify against.")
     private Optional<String> chain = Optional.empty();
+
+    @Option(
+            names = "--policy",
+            paramLabel = "PIN",
+            description = "The pin of the policy whose requests you open, approve or verify.")
+    private Optional<String> policy = Optional.empty();
 
     @Option(names = "--instance", paramLabel = "INSTANCE", description = "The instance that you vote as.")
     private Optional<String> instance = Optional.empty();
@@ -91,6 +98,8 @@ final class ProfileOptions {
         tokenFile.ifPresent(file -> values.put(ClientSetting.RPC_TOKEN_FILE, file.toString()));
         caFile.ifPresent(file -> values.put(ClientSetting.RPC_CA_FILE, file.toString()));
         chain.ifPresent(name -> values.put(ClientSetting.CHAIN, name));
+        policy.ifPresent(pin ->
+                values.put(ClientSetting.POLICY, PolicyOption.parsePin(pin).toHex()));
         instance.ifPresent(name -> values.put(ClientSetting.INSTANCE, name));
         keyFile.ifPresent(file -> values.put(ClientSetting.KEY_FILE, file.toString()));
         sshKey.ifPresent(file -> values.put(ClientSetting.SSH_KEY, file.toString()));

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -109,15 +110,27 @@ public final class SavedSettings {
         if (origins.containsKey(CHAIN) && isSignedByNode(command)) {
             origins.remove(CHAIN);
         }
-        if (origins.containsKey(CHAIN) && command.findOption("--trusted") != null && !takes(command, KEY_FILE)) {
-            // The command exists to verify, and its verdict is only as good as this genesis.
-            terminal.err()
-                    .println("note: verifying against " + effective.get(CHAIN).orElseThrow() + ", from "
-                            + origins.get(CHAIN));
+        if (!concernsPolicy(command, typed)) {
+            origins.remove(ClientSetting.POLICY);
+        }
+        if (command.findOption("--trusted") != null && !takes(command, KEY_FILE)) {
+            // The command exists to verify, and its verdict is only as good as this genesis and this pin.
+            Stream.of(CHAIN, ClientSetting.POLICY)
+                    .filter(origins::containsKey)
+                    .forEach(setting -> terminal.err()
+                            .println("note: verifying against " + (setting == CHAIN ? "" : "the pin ")
+                                    + effective.get(setting).orElseThrow() + ", from " + origins.get(setting)));
         }
         return origins.keySet().stream()
                 .map(setting -> setting.option() + "=" + effective.get(setting).orElseThrow())
                 .toList();
+    }
+
+    /** Some commands also work on other things than requests, and then refuse a pin. */
+    private static boolean concernsPolicy(CommandSpec command, TypedOptions typed) {
+        return command.findOption("--request") != null
+                ? !typed.values("--request").isEmpty()
+                : !typed.words().contains("--any-rules");
     }
 
     /** The profile without its token and authority, if they are not meant for this call. */

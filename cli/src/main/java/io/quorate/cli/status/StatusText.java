@@ -6,6 +6,7 @@ import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.BuiltInAnswers.Totals;
+import io.quorate.api.rpc.ChainAnswers.FirstBlock;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
@@ -21,6 +22,8 @@ import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Epoch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,16 +49,31 @@ record StatusText(String url, Answers all) {
             @Doc("of net.peers") Peers network,
             @Doc("if the state can be read") Optional<Totals> summary,
 
-            @Doc("of chain.upgrade, if one is scheduled") Optional<Upgrade> upgrade) {
+            @Doc("of chain.upgrade, if one is scheduled") Optional<Upgrade> upgrade,
+
+            @Doc("the last block of the previous epoch, as HEIGHT:ID for --trusted; pruning keeps such a block")
+            Optional<String> trustedBlock) {
         static Answers of(RpcClient client) throws RpcErrorException, IOException, InterruptedException {
+            ConsensusReport consensus = client.tryCall("consensus.state", Json.object(), ConsensusReport.class);
             return new Answers(
-                    client.tryCall("consensus.state", Json.object(), ConsensusReport.class),
+                    consensus,
                     client.tryCall("consensus.health", Json.object(), Health.class),
                     client.tryCall("consensus.validators", Json.object(), Validators.class),
                     client.tryCall("net.peers", Json.object(), Peers.class),
                     read(client, "system.get_state", Json.object().put("limit", 5), State.class)
                             .flatMap(State::summary),
-                    read(client, "chain.upgrade", Json.object(), Upgrades.class).flatMap(Upgrades::upgrade));
+                    read(client, "chain.upgrade", Json.object(), Upgrades.class).flatMap(Upgrades::upgrade),
+                    consensus.epoch().equals(Epoch.ZERO)
+                            ? Optional.empty()
+                            : read(
+                                            client,
+                                            "chain.epoch",
+                                            Json.object()
+                                                    .put(
+                                                            "epoch",
+                                                            consensus.epoch().number()),
+                                            FirstBlock.class)
+                                    .map(start -> new Pin(start.height(), start.blockId()).toString()));
         }
 
         /** Empty if the node cannot read its state, as when its disk hangs. The rest of the status is needed most then. */
@@ -98,6 +116,7 @@ record StatusText(String url, Answers all) {
                         ? (is(Progress.LEFT_BEHIND) ? ", its peers are at " : ", catching up to ")
                                 + state.syncTarget().orElseThrow()
                         : ""));
+        all.trustedBlock().ifPresent(block -> lines.add("trusted     " + block));
         haltLine(all.health()).ifPresent(lines::add);
         lines.add("consensus   epoch " + state.epoch() + ", view " + state.view() + ", leader "
                 + state.leader().label() + ", waiting for " + state.waitingFor());

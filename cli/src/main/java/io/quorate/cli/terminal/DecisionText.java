@@ -88,7 +88,7 @@ public final class DecisionText {
         }
     }
 
-    private static void line(Terminal terminal, String name, String text) {
+    static void line(Terminal terminal, String name, String text) {
         terminal.show(String.format(Locale.ROOT, "%-10s %s", name, text));
     }
 

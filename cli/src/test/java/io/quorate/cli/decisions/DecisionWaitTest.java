@@ -84,7 +84,7 @@ class DecisionWaitTest {
     }
 
     private DecisionWait.Outcome await(Duration limit) throws InterruptedException {
-        DecisionWait.Clock clock = new DecisionWait.Clock() {
+        Polling.Clock clock = new Polling.Clock() {
             @Override
             public long nanos() {
                 return now;

@@ -57,12 +57,12 @@ public final class ApprovalTables {
 
     /** The attempts of one signer under one version are in the order of their deadlines. */
     static String deadlineKeyOf(Opening opening) {
-        return deadlinePrefix(opening.getVersion(), opening.getSigner()) + Table.sortable(opening.getDeadline()) + "/"
-                + Formats.hex(Openings.hash(opening));
+        return deadlinePrefix(opening.getId().getName().getPolicy(), opening.getVersion(), opening.getSigner())
+                + Table.sortable(opening.getDeadline()) + "/" + Formats.hex(Openings.hash(opening));
     }
 
     /** A name may contain a slash, so the signer is in hex. */
-    static String deadlinePrefix(ByteString version, String signer) {
-        return Formats.hex(version) + "/" + Formats.hex(ByteString.copyFromUtf8(signer)) + "/";
+    static String deadlinePrefix(String policy, ByteString version, String signer) {
+        return policy + "/" + Formats.hex(version) + "/" + Formats.hex(ByteString.copyFromUtf8(signer)) + "/";
     }
 }

@@ -84,7 +84,9 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
         try {
             return judge(question);
         } catch (IllegalArgumentException e) {
-            return new Finding.Refused(Cause.INVALID, "the entries are forged or incomplete: " + e.getMessage());
+            return new Finding.Refused(
+                    Cause.INVALID,
+                    "the receipt is forged, or was fetched for another request or pin: " + e.getMessage());
         }
     }
 

@@ -7,7 +7,6 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
-import io.quorate.modules.statements.PlainText;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -19,8 +18,6 @@ final class Formats {
 
     /** The longest name of a person or group, in characters. */
     static final int MAX_PERSON_LENGTH = 64;
-
-    private static final int MAX_COMMENT_BYTES = 256;
 
     private Formats() {}
 
@@ -55,7 +52,7 @@ final class Formats {
         require(
                 List.of(Choice.APPROVE, Choice.REJECT, Choice.WITHDRAW).contains(vote.getChoice()),
                 "a vote must approve, reject or withdraw");
-        PlainText.requireLine("a comment", vote.getComment(), 0, MAX_COMMENT_BYTES);
+        PolicyStatements.requireComment(vote.getComment());
     }
 
     static void requireHash(String what, ByteString hash) {

@@ -63,10 +63,19 @@ public final class Openings {
         Formats.require(id.getNumber() >= 1, "attempts are numbered from 1");
     }
 
-    /** @throws IllegalArgumentException with a sentence for its author, if the name is not well-formed */
-    public static void checkName(Name name) {
+    static void checkName(Name name) {
         Names.requireFull("a policy", name.getPolicy());
-        Formats.requireName("a request or amendment", name.getName(), MAX_NAME_LENGTH);
+        requireName(name.getName());
+    }
+
+    /**
+     * Returns the name of a request or amendment.
+     *
+     * @throws IllegalArgumentException with a sentence for its author, if it is not well-formed
+     */
+    public static String requireName(String name) {
+        Formats.requireName("a request or amendment", name, MAX_NAME_LENGTH);
+        return name;
     }
 
     private static void checkRequest(Request request, long deadline) {

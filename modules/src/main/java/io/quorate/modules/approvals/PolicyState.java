@@ -152,6 +152,17 @@ public record PolicyState(StateReader tables, String name) {
     }
 
     /**
+     * All attempts that are not pruned, each with its position.
+     *
+     * @param after the last position of the page before; the empty string for the first page
+     */
+    public List<Map.Entry<String, Attempt>> attempts(String after, int limit) {
+        return tables.scanPrefix(ApprovalTables.DEADLINES, name + "/", after + "\0", limit).stream()
+                .map(entry -> Map.entry(entry.getKey(), Attempt.require(tables, entry.getValue())))
+                .toList();
+    }
+
+    /**
      * Hands the waiting attempts to a consumer. The signers share the work equally, so one who opens attempts without end
      * can neither hide those of the others nor keep the reader busy.
      *
@@ -180,7 +191,7 @@ public record PolicyState(StateReader tables, String name) {
     }
 
     private List<AttemptId> beforeDeadline(ByteString version, String signer, BlockTime time, int limit) {
-        String prefix = ApprovalTables.deadlinePrefix(version, signer);
+        String prefix = ApprovalTables.deadlinePrefix(name, version, signer);
         return tables
                 .scanPrefix(ApprovalTables.DEADLINES, prefix, prefix + Table.sortable(time.millis() + 1), limit)
                 .stream()

@@ -6,6 +6,7 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Request;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
+import io.quorate.modules.statements.PlainText;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.types.ChainId;
@@ -17,7 +18,19 @@ import java.util.Locale;
  * for another line. Stateless.
  */
 public final class PolicyStatements {
+    private static final int MAX_COMMENT_BYTES = 256;
+
     private PolicyStatements() {}
+
+    /**
+     * Returns the comment of a vote.
+     *
+     * @throws IllegalArgumentException with a sentence for its author, if no statement can show it
+     */
+    public static String requireComment(String comment) {
+        PlainText.requireLine("a comment", comment, 0, MAX_COMMENT_BYTES);
+        return comment;
+    }
 
     /** The statement that opens an attempt. */
     public static StatementText opening(ChainId chain, Opening opening) {

@@ -113,13 +113,14 @@ public final class PolicyVersion {
     private void checkThresholds() {
         Formats.require(
                 message.getMinGroups() >= 1 && message.getMinGroups() <= groups.size(),
-                "minGroups must be from 1 to the number of groups");
+                "a request must need from 1 to all of the " + groups.size() + " groups (min-groups)");
         Formats.require(
                 message.getAmendmentGroups() >= message.getMinGroups() && message.getAmendmentGroups() <= groups.size(),
-                "amendmentGroups must be from minGroups to the number of groups");
+                "an amendment must need at least as many groups as a request, and at most all " + groups.size()
+                        + " (amendment-groups)");
         Formats.require(
                 message.getPerGroup() >= 1 && groups.stream().allMatch(group -> group.size() >= message.getPerGroup()),
-                "perGroup must be from 1 to the size of the smallest group");
+                "a group must need from 1 to as many people as the smallest group has (per-group)");
     }
 
     /** The hash of a version, which a verifier can hold as its pin. */

@@ -78,7 +78,8 @@ public final class ReceiptBuilder {
                 return new Built.Impossible(
                         checkpoint.get().equals(Height.ZERO) || !store.oldest().isAfter(checkpoint.get())
                                 ? "no block is final here at height " + checkpoint.get()
-                                : removed(checkpoint.get().number()));
+                                : "the trusted block " + checkpoint.get()
+                                        + " was removed from this node: ask one that keeps it, or trust a later block that ends an epoch, which pruning keeps (quorate status prints the latest)");
             }
         }
         // A pinned block above the claim's block must lie between that and the certified block.

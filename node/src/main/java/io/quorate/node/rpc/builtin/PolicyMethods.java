@@ -14,6 +14,7 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.StateReader;
+import io.quorate.chain.module.Table;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.KeyHolder;
@@ -31,6 +32,7 @@ import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.protocol.types.BlockTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -107,7 +109,7 @@ record PolicyMethods(StateReads reads, List<PolicyReference> pinned) {
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
             scope = Scope.READ)
     @Doc(
-            "The requests or the amendments of a policy, by name. A name without an attempt that is still kept is left out.")
+            "The standing attempts of the requests or the amendments of a policy, by name. A name without an attempt that is still kept is left out.")
     CompletableFuture<RpcAnswer<Listed>> list(
             @Doc(POLICY) @Values(min = 1, max = MAX_POLICY) String policy,
             @Doc("list amendments instead of requests") @Values(fallback = "false") boolean amendments,
@@ -132,6 +134,34 @@ record PolicyMethods(StateReads reads, List<PolicyReference> pinned) {
                     attempts,
                     names.size() > limit ? Optional.of(names.get(limit - 1).getName()) : Optional.empty(),
                     asOf);
+        });
+    }
+
+    @RpcFunction(
+            value = "approvals.ended",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
+    @Doc(
+            "The attempts of a policy that were never approved and whose deadlines have passed, which can be pruned after the retention time. A page may be empty and still have a next one.")
+    CompletableFuture<RpcAnswer<Listed>> ended(
+            @Doc(POLICY) @Values(min = 1, max = MAX_POLICY) String policy,
+            @Doc(CommonFields.AFTER) @Values(max = Table.MAX_KEY_BYTES - 1) Optional<String> after,
+            ReadOptions options,
+            Arguments call)
+            throws RpcException {
+        PolicyReference reference = reference(policy);
+        return reads.read(options, call.caller(), (state, asOf) -> {
+            List<Map.Entry<String, Attempt>> page =
+                    require(reference, new TableReader(state)).attempts(after.orElse(""), PAGE);
+            BlockTime now = asOf.timeMillis();
+            List<AttemptSummary> ended = page.stream()
+                    .map(Map.Entry::getValue)
+                    .filter(attempt -> !attempt.state().getWasApproved()
+                            && attempt.opening().getDeadline() <= now.millis())
+                    .map(attempt -> AttemptSummary.of(attempt, Verdicts.of(attempt, now)))
+                    .toList();
+            return new Listed(
+                    ended, page.size() == PAGE ? Optional.of(page.get(PAGE - 1).getKey()) : Optional.empty(), asOf);
         });
     }
 

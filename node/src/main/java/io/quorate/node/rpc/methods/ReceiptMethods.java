@@ -233,7 +233,9 @@ final class ReceiptMethods {
     private Receipt build(Height height, Receipt.Claim claim, Optional<Height> from) throws RpcException {
         Built built = new ReceiptBuilder(node.blocks(), node.genesis()).build(height, claim, from);
         if (built instanceof Built.Impossible impossible) {
-            throw RpcException.notFound(impossible.reason());
+            throw RpcError.of(ErrorCode.NOT_FOUND, impossible.reason())
+                    .with("code", "UNPROVABLE")
+                    .asException();
         }
         if (built instanceof Built.Ready ready) {
             return ready.receipt();

@@ -18,12 +18,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Somebody at a shell, with a profile for the node of their member. In command lines, DIR is the shared directory. */
-final class Person {
+final class User {
     private final Path directory;
     private final Map<String, String> environment = new HashMap<>();
 
     /** The environment has no PATH, so ssh-keygen is not available unless a test adds it. */
-    Person(InProcessCluster cluster, String member, Path directory) {
+    User(InProcessCluster cluster, String member, Path directory) {
         this.directory = directory;
         environment.put(
                 "QUORATE_CLIENT_CONFIG",
@@ -37,7 +37,7 @@ final class Person {
     }
 
     /** Registers an instance with a new Quorate key, and saves both in the profile. */
-    Person withKey(String name, String scheme) {
+    User withKey(String name, String scheme) {
         output("key generate --purpose instance --no-passphrase --base-path DIR --scheme " + scheme + " --name "
                 + name);
         output("instance register " + name + " --key-file DIR/keystore/" + name + ".json");

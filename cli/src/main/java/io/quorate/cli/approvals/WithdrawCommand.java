@@ -1,0 +1,33 @@
+package io.quorate.cli.approvals;
+
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.modules.approvals.Attempt;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** {@code quorate withdraw}. */
+@Command(
+        name = "withdraw",
+        header = "Take back your vote on a request or an amendment.",
+        description =
+                SignedVoteCommand.DESCRIPTION
+                        + " An approval that loses a needed vote is no longer approved. You can vote again while the attempt takes approvals. A withdrawal needs no storage budget.%n",
+        sortOptions = false,
+        footer = {"", "Example:", "  quorate withdraw release-1.4.0 --comment \"the build was not reproducible\""})
+public final class WithdrawCommand extends SignedVoteCommand {
+    public WithdrawCommand(Terminal terminal) {
+        super(terminal, Choice.WITHDRAW);
+    }
+
+    /** While a renewal waits, a person may have approved both it and the attempt that it renews. */
+    @Override
+    List<Attempt> choose(ProvenPolicy policy, Attempt last, String fingerprint) {
+        List<Attempt> approved = policy.attempts().stream()
+                .filter(attempt -> keyIn(attempt, fingerprint)
+                        .filter(key -> hasApproved(attempt, key))
+                        .isPresent())
+                .toList();
+        return approved.isEmpty() ? List.of(last) : approved;
+    }
+}

@@ -1,0 +1,86 @@
+package io.quorate.cli.decisions;
+
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.client.AccessException;
+import io.quorate.client.RpcErrorException;
+import io.quorate.node.config.OperatorException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Repeats a poll until it has an outcome, and says why it waits whenever the reason changes. */
+record Polling(Clock clock, Consumer<String> progress) {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** Non-retryable errors: an invalid request, method or parameter, or a missing permission. */
+    private static final List<Integer> NON_RETRYABLE = List.of(-32600, -32601, -32602, -32007);
+
+    /** One poll. */
+    interface Poll {
+        /** Returns why to go on waiting; empty to end the wait. */
+        Optional<String> run() throws InterruptedException;
+    }
+
+    /** A monotonic clock that tests can replace. */
+    interface Clock {
+        Clock SYSTEM = new Clock() {
+            @Override
+            public long nanos() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public void pause(Duration duration) throws InterruptedException {
+                Thread.sleep(duration.toMillis());
+            }
+        };
+
+        long nanos();
+
+        void pause(Duration duration) throws InterruptedException;
+    }
+
+    /** Polls at least once. Returns the last reason to wait if the limit expired, and otherwise nothing. */
+    Optional<String> until(Optional<Duration> limit, Poll poll) throws InterruptedException {
+        long start = clock.nanos();
+        String lastReason = "";
+        while (true) {
+            Optional<String> reason = poll.run();
+            if (reason.isEmpty()) {
+                return reason;
+            }
+            if (!reason.get().equals(lastReason)) {
+                lastReason = reason.get();
+                progress.accept("waiting: " + lastReason);
+            }
+            Duration passed = Duration.ofNanos(clock.nanos() - start);
+            Duration left = limit.map(whole -> whole.minus(passed)).orElse(INTERVAL);
+            if (left.isNegative() || left.isZero()) {
+                return reason;
+            }
+            clock.pause(left.compareTo(INTERVAL) < 0 ? left : INTERVAL);
+        }
+    }
+
+    /**
+     * A node's error as a reason to wait.
+     *
+     * @throws OperatorException if waiting cannot help
+     */
+    static String reasonToWait(RpcErrorException e) {
+        if (NON_RETRYABLE.contains(e.code()) || e.isUnprovable()) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
+        return RpcClient.describe(e);
+    }
+
+    /** The same for a call without an answer. */
+    static String reasonToWait(IOException e, RpcClient client) {
+        if (AccessException.isPermanent(e)) {
+            throw client.unreachable(e);
+        }
+        return String.valueOf(client.unreachable(e).getMessage());
+    }
+}

@@ -1,0 +1,42 @@
+package io.quorate.cli.rpc;
+
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.AccessException;
+import io.quorate.client.RpcErrorException;
+import java.io.IOException;
+import java.time.Duration;
+
+/** Repeats a poll for the option {@code --follow}, also while no node answers. */
+public final class Following {
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private Following() {}
+
+    /** Asks a node, and prints what is new. */
+    public interface Poll {
+        void run() throws RpcErrorException, IOException, InterruptedException;
+    }
+
+    /** Returns only once nobody reads the output. */
+    public static void run(RpcClient client, Terminal terminal, Poll poll) throws InterruptedException {
+        String previous = "";
+        while (!terminal.out().checkError()) {
+            Thread.sleep(INTERVAL.toMillis());
+            String problem = "";
+            try {
+                poll.run();
+            } catch (RpcErrorException e) {
+                problem = RpcClient.describe(e);
+            } catch (IOException e) {
+                if (AccessException.isPermanent(e)) {
+                    throw client.unreachable(e);
+                }
+                problem = String.valueOf(client.unreachable(e).getMessage());
+            }
+            if (!problem.equals(previous)) {
+                terminal.messages().show(problem.isEmpty() ? "following again" : "retrying: " + problem);
+            }
+            previous = problem;
+        }
+    }
+}

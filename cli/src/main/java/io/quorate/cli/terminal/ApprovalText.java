@@ -1,0 +1,192 @@
+package io.quorate.cli.terminal;
+
+import io.quorate.api.approvals.ApprovalAnswers.Earlier;
+import io.quorate.api.approvals.AttemptJson;
+import io.quorate.api.approvals.AttemptJson.SubjectJson;
+import io.quorate.api.approvals.AttemptJson.VoteJson;
+import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.api.approvals.PolicyJson;
+import io.quorate.api.text.Quoted;
+import io.quorate.modules.approvals.Subjects;
+import io.quorate.modules.proto.ApprovalsProto.Subject;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/** Prints attempts. Descriptions, comments and the names of requests and subjects are quoted, because others wrote them. */
+public record ApprovalText(Terminal terminal) {
+
+    /** The name of an attempt in a sentence. */
+    public static String name(AttemptSummary attempt) {
+        return (attempt.amendment() ? "the amendment " : "")
+                + Quoted.whole(attempt.name())
+                + (attempt.attempt() > 1 ? " (attempt " + attempt.attempt() + ")" : "");
+    }
+
+    /** The verdict as a sentence. */
+    public static String verdict(AttemptSummary attempt) {
+        return name(attempt) + " is " + attempt.status() + ": " + attempt.reason();
+    }
+
+    /** An attempt as a line of a list. */
+    public static String row(AttemptSummary attempt) {
+        return String.format(
+                Locale.ROOT,
+                "%-30s %-10s %s%s%s",
+                name(attempt),
+                attempt.status(),
+                "policy " + attempt.policy() + ", opened by " + attempt.signer(),
+                attempt.missing().isEmpty()
+                        ? ""
+                        : ", until " + DecisionText.seconds(attempt.deadlineMillis()) + ", missing "
+                                + String.join(", ", attempt.missing()),
+                attempt.title().isEmpty() ? "" : "  " + Quoted.of(attempt.title()));
+    }
+
+    public void print(AttemptJson attempt, List<Earlier> earlier) {
+        print(attempt, earlier, subject -> "");
+    }
+
+    /** Prints an attempt, and says of each subject whether it is one of the user's own. */
+    public void printComparing(AttemptJson attempt, List<Earlier> earlier, List<Subject> given) {
+        print(attempt, earlier, subject -> {
+            if (given.contains(Subjects.of(subject.name(), subject.sha256()))) {
+                return " (matches yours)";
+            }
+            return given.stream().anyMatch(own -> own.getName().equals(subject.name()))
+                    ? " (DIFFERS from yours)"
+                    : " (NOT COMPARED)";
+        });
+    }
+
+    /** The opener's own words come first, so that a long description cannot push the facts off the screen. */
+    private void print(AttemptJson attempt, List<Earlier> earlier, Function<SubjectJson, String> remark) {
+        AttemptSummary summary = attempt.summary();
+        lines(
+                "about",
+                attempt.description()
+                        .lines()
+                        .filter(text -> !text.isEmpty())
+                        .map(Quoted::whole)
+                        .toList());
+        attempt.link().ifPresent(link -> line("link", link));
+        line(
+                summary.amendment() ? "amendment" : "request",
+                Quoted.whole(summary.name()) + ", attempt " + summary.attempt());
+        line("policy", summary.policy() + ", version " + attempt.versionNumber());
+        line("opened", DecisionText.seconds(summary.openedMillis()) + " by " + summary.signer());
+        line("deadline", DecisionText.seconds(summary.deadlineMillis()));
+        if (!summary.amendment()) {
+            line(
+                    "valid",
+                    attempt.validUntilMillis()
+                            .map(end -> "until " + DecisionText.seconds(end))
+                            .orElse("without an end"));
+        }
+        for (Earlier before : earlier) {
+            line(
+                    "earlier",
+                    "attempt " + before.summary().attempt() + " is "
+                            + before.summary().status()
+                            + before.summary()
+                                    .lapse()
+                                    .map(lapse -> " (" + lapse + ")")
+                                    .orElse(""));
+            before.objections().forEach(vote -> line("", "  " + vote(vote)));
+        }
+        line("status", summary.status() + ": " + summary.reason());
+        attempt.votes().forEach(vote -> line("vote", vote(vote)));
+        attempt.subjects()
+                .forEach(subject -> line(
+                        "subject",
+                        "sha256:" + subject.sha256().toHex() + " " + Quoted.whole(subject.name())
+                                + remark.apply(subject)));
+        attempt.nextVersion().ifPresent(this::print);
+    }
+
+    /** Prints what an amendment changes. */
+    public void print(AttemptJson.NextVersionJson next) {
+        line("next pin", next.pin().toHex() + " (version " + next.number() + ")");
+        lines("changes", next.changes().isEmpty() ? List.of("none") : next.changes());
+        next.warnings().forEach(warning -> line("warning", warning));
+    }
+
+    private static String vote(VoteJson vote) {
+        String standing = switch (vote.standing()) {
+            case STANDS -> "";
+            case REPLACED -> "; replaced by a later statement";
+            case STOLEN -> "; its key was reported as STOLEN";
+        };
+        return String.format(
+                Locale.ROOT,
+                "%-20s %-8s %s%s%s",
+                vote.signer(),
+                vote.choice().toLowerCase(Locale.ROOT),
+                DecisionText.seconds(vote.timeMillis()),
+                standing,
+                vote.comment()
+                        .map(comment -> "; comment " + Quoted.whole(comment))
+                        .orElse(""));
+    }
+
+    /** Prints a policy's current version, and its history unless that is only this version. */
+    public void print(PolicyJson policy) {
+        line("policy", policy.name() + ", version " + policy.number());
+        line("pin", policy.pin().toHex());
+        lines("rules", policy.rules());
+        policy.keys().stream().filter(key -> key.current() || key.revoked()).forEach(this::print);
+        if (policy.history().size() > 1) {
+            policy.history().forEach(this::print);
+            PolicyJson.VersionJson oldest =
+                    policy.history().get(policy.history().size() - 1);
+            if (oldest.number() > 1) {
+                line(
+                        "more",
+                        "to see earlier versions, pass --policy " + oldest.pin().toHex() + " with --chain");
+            }
+        }
+        policy.warnings().forEach(warning -> line("warning", warning));
+    }
+
+    private void print(PolicyJson.KeyJson key) {
+        String role = key.group().isPresent() ? "person" : "requester";
+        String group = key.group()
+                .filter(name -> !name.equals(key.member()))
+                .map(name -> "group " + Quoted.whole(name) + " of ")
+                .orElse("");
+        String state = key.revoked() ? "  REVOKED" + (key.stolen() ? ", reported as stolen" : "") : "";
+        line(
+                key.current() ? role : "former",
+                String.format(
+                        Locale.ROOT,
+                        "%-20s %s  %smember %s%s",
+                        key.name(),
+                        key.fingerprint(),
+                        group,
+                        key.member(),
+                        state));
+    }
+
+    private void print(PolicyJson.VersionJson version) {
+        line("version " + version.number(), version.pin().toHex());
+        line(
+                "",
+                version.amendment()
+                        .map(name -> "amendment " + Quoted.whole(name)
+                                + version.installedMillis()
+                                        .map(time -> " of " + DecisionText.seconds(time))
+                                        .orElse("") + ", approved by " + String.join(", ", version.approvedBy()))
+                        .orElse("as it was published"));
+        lines("", version.changes());
+    }
+
+    private void lines(String label, List<String> texts) {
+        for (int at = 0; at < texts.size(); at++) {
+            line(at == 0 ? label : "", texts.get(at));
+        }
+    }
+
+    private void line(String label, String text) {
+        DecisionText.line(terminal, label, text);
+    }
+}

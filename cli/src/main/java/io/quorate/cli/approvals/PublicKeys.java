@@ -128,6 +128,9 @@ record PublicKeys(Path directory, Consumer<String> warnings) {
         List<String> words = words(line);
         int start = keyAt(words);
         if (start < 0) {
+            if (!HEX.matcher(line).matches() && !line.contains("PRIVATE KEY")) {
+                throw new IllegalArgumentException("this is no public key: expected a line such as \"ssh-ed25519 AAAA...\"");
+            }
             return VoterKey.parse(line);
         }
         for (String word : words.subList(0, start)) {

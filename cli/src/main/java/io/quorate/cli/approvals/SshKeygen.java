@@ -46,10 +46,14 @@ record SshKeygen(Path program, Path key, Terminal terminal) implements Statement
                     command("-l", "-E", "sha256", "-f", key.toString()).start();
             try (InputStream output = process.getInputStream()) {
                 process.getOutputStream().close();
-                Matcher found = FINGERPRINT.matcher(new String(output.readAllBytes(), StandardCharsets.UTF_8));
+                String line = new String(output.readAllBytes(), StandardCharsets.UTF_8);
+                Matcher found = FINGERPRINT.matcher(line);
                 if (process.waitFor() != 0 || !found.find()) {
                     throw OperatorException.usage(OPTION + " " + key
                             + ": ssh-keygen finds no key in this file: pass a private key, or a .pub file");
+                }
+                if (line.strip().endsWith("(RSA)")) {
+                    throw OperatorException.usage(OPTION + " " + key + ": RSA keys are not accepted: pass the Ed25519 or ECDSA key that the policy lists");
                 }
                 return found.group(1);
             } finally {

@@ -19,11 +19,13 @@ import java.util.stream.Stream;
 
 /** Somebody at a shell, with a profile for the node of their member. In command lines, DIR is the shared directory. */
 final class User {
+    private final InProcessCluster cluster;
     private final Path directory;
     private final Map<String, String> environment = new HashMap<>();
 
     /** The environment has no PATH, so ssh-keygen is not available unless a test adds it. */
     User(InProcessCluster cluster, String member, Path directory) {
+        this.cluster = cluster;
         this.directory = directory;
         environment.put(
                 "QUORATE_CLIENT_CONFIG",
@@ -36,12 +38,15 @@ final class User {
         return environment;
     }
 
-    /** Registers an instance with a new Quorate key, and saves both in the profile. */
+    /** Creates a Quorate key in DIR/keystore/NAME.json, and saves it in the profile. */
     User withKey(String name, String scheme) {
-        output("key generate --purpose instance --no-passphrase --base-path DIR --scheme " + scheme + " --name "
-                + name);
-        output("instance register " + name + " --key-file DIR/keystore/" + name + ".json");
-        output("profile set work --instance " + name + " --key-file DIR/keystore/" + name + ".json");
+        output("key generate --purpose instance --no-passphrase --base-path DIR --scheme " + scheme + " --name " + name);
+        output("profile set work --key-file DIR/keystore/" + name + ".json");
+        return this;
+    }
+
+    User pin(String pin) {
+        output("profile set work --policy " + pin);
         return this;
     }
 
@@ -59,16 +64,23 @@ final class User {
         return Main.run(words, terminal, (config, keys, reload) -> {}, TestKeyCost.CHEAP);
     }
 
+    /** Returns when all nodes have the effect. */
     CommandResult run(String line, String input) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int status = run(line, input, out, err);
+        try {
+            cluster.awaitBlocks(0);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
         return new CommandResult(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
+    /** Runs a command that must succeed, and answers its questions with yes. */
     CommandResult succeed(String line) {
-        CommandResult result = run(line, "");
-        assertThat(result.status()).as(result.err()).isZero();
+        CommandResult result = run(line, "y\n".repeat(2));
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
         return result;
     }
 

@@ -27,6 +27,7 @@ final class ChainCheck {
     private final Function<Epoch, Parameters> parameters;
     private final EpochCheck epochCheck;
     private final VoteCountCheck voteCountCheck;
+    private final ArtifactCheck artifactCheck = new ArtifactCheck();
     private final Map<TransactionId, Transaction> submitted = new LinkedHashMap<>();
     private final Set<TransactionId> executed = new LinkedHashSet<>();
     private final Predicate<Transaction> validSignature;
@@ -127,6 +128,7 @@ final class ChainCheck {
         }
         chain.add(new Finalized(block, results));
         voteCountCheck.add(block, results);
+        artifactCheck.add(block, results);
     }
 
     /** The finalized block at a height, if there is one. */

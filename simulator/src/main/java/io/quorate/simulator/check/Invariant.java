@@ -65,6 +65,8 @@ public enum Invariant {
     LINEARIZABLE("the key-value history is not linearizable", true),
     /** Each vote counts once, and a decision is final. */
     DECISIONS("a decision counted an invalid vote", true),
+    /** Once a request is approved, no other artifact is requested or approved under its name. */
+    ONE_ARTIFACT("the name of a request stands for two artifacts", true),
     /** Only its owner or a quorum changes a member, and only keys of members write. */
     OWNERSHIP("something of a member was changed without it or a quorum", true),
     /** A member's transactions are final only while it has not made the nodes store more than its budget. */

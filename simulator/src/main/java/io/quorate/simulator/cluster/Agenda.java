@@ -118,7 +118,7 @@ final class Agenda {
     }
 
     /** The longest chain of an honest node. Empty if, after a power loss, it lacks a block that the members have seen. */
-    private Optional<MemoryBlockStore> currentChain() {
+    Optional<MemoryBlockStore> currentChain() {
         return world.honest().stream()
                 .map(SimulatedNode::store)
                 .max(Comparator.comparing(chain -> chain.height()))
@@ -137,6 +137,7 @@ final class Agenda {
                                             .parameters()));
             check.check(commit.block(), state);
             budgets.check(commit, state);
+            world.report(observer -> observer.committed(commit, state));
         }
     }
 

@@ -77,6 +77,7 @@ final class Clients {
     private final VotingClients votingClients;
     private final ModuleClients moduleClients;
     private final StoreReader storeReader;
+    private final List<ApprovalClients> approvalClients = new ArrayList<>();
     private Round latestLeaderRound = Round.GENESIS;
     private long sentValues;
     private long salt;
@@ -119,6 +120,13 @@ final class Clients {
                 world.operators().start();
             }
         }
+    }
+
+    /** Starts the users of a policy, for at most so many rounds. */
+    void startApprovals(int rounds) {
+        ApprovalClients clients = new ApprovalClients(world, approvalClients.size(), rounds);
+        approvalClients.add(clients);
+        clients.start();
     }
 
     /** Registers the instances that a chain lacks; true if it has all. */
@@ -168,6 +176,7 @@ final class Clients {
     /** Stops all clients. */
     void stop() {
         moduleClients.stop();
+        approvalClients.forEach(ApprovalClients::stop);
         busy = false;
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Block;
@@ -54,6 +56,9 @@ public interface RunObserver {
 
     /** A machine finalized a block. */
     default void finalized(long now, int machine, Round round, Block block) {}
+
+    /** The first honest machine committed a block. The state after it may only be read during this call. */
+    default void committed(Commit commit, ReadableState state) {}
 
     /** A machine found a proposal invalid. */
     default void invalid(long now, int machine, Round round, Block block, String reason) {}

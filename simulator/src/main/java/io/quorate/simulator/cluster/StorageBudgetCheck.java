@@ -10,6 +10,9 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.modules.BuiltInModules;
+import io.quorate.modules.approvals.ApprovalsModule;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Genesis;
@@ -67,7 +70,7 @@ final class StorageBudgetCheck {
     }
 
     /** The balance that certainly pays. The result of a failed owner request does not show who does. */
-    private static Optional<Payer> payer(ReadableState state, Transaction transaction, TransactionResult result) {
+    static Optional<Payer> payer(ReadableState state, Transaction transaction, TransactionResult result) {
         boolean succeeded = result instanceof TransactionResult.Ok;
         if (transaction.operations().size() == 1) {
             byte[] operation = transaction.operations().get(0);
@@ -80,6 +83,7 @@ final class StorageBudgetCheck {
             if (succeeded
                     && (SubmitEvidence.isAloneIn(transaction)
                             || InstanceKeyRules.isRevocation(operation)
+                            || isPrepaid(operation)
                             || Operation.isFor(Governance.MODULE, operation))) {
                 return Optional.empty();
             }
@@ -88,5 +92,12 @@ final class StorageBudgetCheck {
         return sender instanceof Sender.Revoked revoked
                 ? Optional.of(Payer.general(revoked.member().getName()))
                 : sender.active().map(key -> Payer.general(key.member().getName()));
+    }
+
+    /** policies.md, Costs */
+    private static boolean isPrepaid(byte[] operation) {
+        return Operation.isFor(ApprovalsModule.NAME, operation)
+                && BuiltInModules.operation(operation).call() instanceof ApprovalsProto.Call call
+                && (call.hasOppose() || call.hasCancel() || call.hasRevoke());
     }
 }

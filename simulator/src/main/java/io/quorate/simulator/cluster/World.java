@@ -108,7 +108,7 @@ final class World implements NodeRoles {
         SignatureScheme accounts =
                 signing.newest().publicKeyLength() > simulated.publicKeyLength() ? signing.newest() : simulated;
         this.keys = new ValidatorKeys(scenario, signing, accounts);
-        this.genesis = keys.genesis().withModules(modules.specs());
+        this.genesis = keys.genesis().withModules(ApprovalClients.modulesOf(scenario, modules.specs()));
         this.verifier = Verifier.of(genesis, scheme, simulated);
         boolean upgrades = scenario.motions().stream().anyMatch(Motion.Upgrade.class::isInstance);
         Chain chain = (upgrades ? modules.withCode(new UpgradeModule()) : modules).chain(genesis, scheme, simulated);

@@ -26,6 +26,8 @@ public final class RandomMix {
     private static final List<BehaviorKind> SUBTLE =
             List.of(BehaviorKind.STALE_PARENT, BehaviorKind.WITHHOLD, BehaviorKind.EQUIVOCATE_TO_ONE);
 
+    private static final int APPROVAL_ROUNDS = 30;
+
     private final SeededRandom random;
 
     /** Half of the scenarios are dense: few nodes, short epochs and short faults, so that more events coincide. */
@@ -45,7 +47,18 @@ public final class RandomMix {
         if (SeededRandom.of(seed, "family").happens(0.2)) {
             return RandomSabotage.of(seed);
         }
-        return RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views)));
+        return withApprovals(
+                RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views))));
+    }
+
+    /** Only a quarter of these scenarios get approvals, because their signatures are real and take time to check. */
+    private static Scenario withApprovals(Scenario base) {
+        if (!SeededRandom.of(base.seed(), "policy").happens(0.25)) {
+            return base;
+        }
+        List<Fault> faults = new ArrayList<>(base.faults());
+        faults.add(new Fault.Approvals(0, APPROVAL_ROUNDS));
+        return base.withFaults(faults);
     }
 
     private Scenario scenario(long seed, long views) {

@@ -237,6 +237,14 @@ public sealed interface Fault {
     /** A client submits many transactions to a node at once. */
     record Burst(long atMillis, int node, int transactions) implements OneShot {}
 
+    /**
+     * People request, vote and amend under a policy of the module "approvals", and thieves steal their keys. They go on after
+     * the network has healed, for as long as the other clients.
+     *
+     * @param rounds the maximum number of times that they read the chain and send a few calls
+     */
+    record Approvals(long atMillis, int rounds) implements OneShot {}
+
     /** An owner takes its validator out of the set. Later the members let it return by a proposal, and it joins again. */
     record Leave(long atMillis, int node, long awayMillis) implements OneShot {}
 

@@ -210,6 +210,20 @@ public enum PlantedBug {
     VOTES_COUNT_AGAIN(
             "a second vote of an instance counts",
             advise("modules.quorum.VoteRules", "hasVoted", PlantedAdvice.No.class)),
+    ARTIFACT_NOT_RECORDED(
+            "the artifact with which a name was approved is not recorded",
+            leaveOut(
+                    "modules.approvals.VotingRules",
+                    "recordApproval",
+                    "modules.proto.ApprovalsProto$NameState$Builder",
+                    "setArtifact")),
+    EARLIER_ATTEMPTS_STAY_OPEN(
+            "an attempt takes approvals although a later one exists",
+            leaveOut(
+                    "modules.approvals.Verdicts",
+                    "endOfApprovals",
+                    "modules.proto.ApprovalsProto$AttemptState",
+                    "getHasSuccessor")),
     SIGNS_WITHOUT_ASKING(
             "a validator signs before others have sent it its earlier votes",
             advise("protocol.replica.StartupGuard", "hasQuorumOfAnswers", PlantedAdvice.Yes.class),

@@ -110,6 +110,8 @@ class PlantedBugsTest {
             PlantedBug.JUDGED_BY_LATER_LIMITS,
             PlantedBug.BALANCES_UNCHECKED,
             PlantedBug.SIZE_NOT_CHARGED,
+            PlantedBug.ARTIFACT_NOT_RECORDED,
+            PlantedBug.EARLIER_ATTEMPTS_STAY_OPEN,
             PlantedBug.MEMPOOL_WITHOUT_LIMIT,
             PlantedBug.CHECKPOINT_AHEAD_OF_BLOCKS,
             PlantedBug.LOG_CUT_WITHOUT_CHECKPOINT,
@@ -245,6 +247,12 @@ class PlantedBugsTest {
                         new ChainSettings(100, 200, 1_500),
                         new ClientLoad(false, 2),
                         10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ARTIFACT_NOT_RECORDED", "EARLIER_ATTEMPTS_STAY_OPEN"})
+    void aSecondArtifactUnderOneNameIsCaught(PlantedBug bug) {
+        assertCaught(bug, Invariant.ONE_ARTIFACT, scenario(Collections.nCopies(4, 1L), new Fault.Approvals(0, 30)));
     }
 
     /** Snapshots that are further apart than the kept blocks reach, as on a fast chain. */

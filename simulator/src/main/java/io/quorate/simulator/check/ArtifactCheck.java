@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that a request's name stands for one artifact: see policies.md, Attempts. It reads only transactions and results, so
+ * Checks that a request's name stands for one artifact: see approvals.md, Attempts. It reads only transactions and results, so
  * it relies neither on the module's record of a name nor on its hash of an artifact.
  */
 final class ArtifactCheck {

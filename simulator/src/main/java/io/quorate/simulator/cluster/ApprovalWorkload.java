@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.modules.approvals.PolicyState;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.StateReader;
@@ -71,17 +72,16 @@ final class ApprovalWorkload {
 
     /** The decisions that are made on one state. */
     private final class Round {
-        private final StateReader tables;
+        private final PolicyState state;
         private final BlockTime now;
         private final ByteString currentHash;
         private final PolicyVersion current;
 
         Round(StateReader tables, BlockTime now) {
-            this.tables = tables;
-            this.now = now;
-            this.currentHash =
-                    tables.getOrDefault(ApprovalTables.POLICIES, policy.name()).getCurrent();
-            this.current = version(currentHash);
+            this.state = new PolicyState(tables, policy.name());
+this.now = now;
+this.current = state.current();
+this.currentHash = PolicyVersion.hash(current.message());
         }
 
         void play() {
@@ -252,7 +252,7 @@ final class ApprovalWorkload {
 
         private void cancel(Attempt attempt) {
             Opening opening = attempt.opening();
-            version(opening.getVersion()).requesters().stream()
+            attempt.version().requesters().stream()
                     .filter(requester -> requester.name().equals(opening.getSigner()))
                     .forEach(opener -> relay(policy.cancel(opening, policy.keyOf(opener))));
         }
@@ -262,8 +262,7 @@ final class ApprovalWorkload {
         }
 
         private List<KeyHolder> people(Attempt attempt) {
-            return version(attempt.opening().getVersion()).groups().stream()
-                    .flatMap(List::stream)
+            return attempt.version().people()
                     .toList();
         }
 
@@ -272,21 +271,11 @@ final class ApprovalWorkload {
         }
 
         private Optional<Attempt> attempt(Name name, int number) {
-            return Attempt.find(
-                    tables,
-                    AttemptId.newBuilder().setName(name).setNumber(number).build());
+            return state.attempt(name, number);
         }
 
-        /** policies.md, Tables */
         private int lastNumber(Name name) {
-            String key = name.getPolicy() + (name.getAmendment() ? "/amendment/" : "/request/") + name.getName();
-            return tables.getOrDefault(ApprovalTables.NAMES, key).getLastAttempt();
-        }
-
-        private PolicyVersion version(ByteString hash) {
-            String key = HexFormat.of().formatHex(hash.toByteArray());
-            return new PolicyVersion(
-                    tables.getOrDefault(ApprovalTables.VERSIONS, key).getVersion());
+            return state.stateOf(name).getLastAttempt();
         }
     }
 }

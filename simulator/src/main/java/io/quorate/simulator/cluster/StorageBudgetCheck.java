@@ -94,7 +94,7 @@ final class StorageBudgetCheck {
                 : sender.active().map(key -> Payer.general(key.member().getName()));
     }
 
-    /** policies.md, Costs */
+    /** approvals.md, Costs */
     private static boolean isPrepaid(byte[] operation) {
         return Operation.isFor(ApprovalsModule.NAME, operation)
                 && BuiltInModules.operation(operation).call() instanceof ApprovalsProto.Call call

@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.api.approvals.PolicyReference;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,6 +42,20 @@ class NodeConfigTest {
                         .owners())
                 .hasSize(2);
         assertThatThrownBy(() -> config(Map.of("owner", "owner.json"))).hasMessageContaining("hexadecimal digits");
+    }
+
+    @Test
+    void policiesArePinnedByPinOrByName() {
+        String pin = "ab".repeat(32);
+
+        assertThat(config(Map.of("chain", "dev")).rpc().policies()).isEmpty();
+        assertThat(config(Map.of("chain", "dev", "policies", pin + ",acme/releases")).rpc().policies())
+                .extracting(PolicyReference::text)
+                .containsExactly(pin, "acme/releases");
+        for (String wrong : List.of("releases", pin.substring(1), "acme/", "acme/a b")) {
+            assertThatThrownBy(() -> config(Map.of("chain", "dev", "policies", wrong)))
+                    .hasMessageContaining("--policies \"" + wrong + "\": ");
+        }
     }
 
     @Test

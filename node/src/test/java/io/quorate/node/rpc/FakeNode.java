@@ -1,5 +1,10 @@
 package io.quorate.node.rpc;
 
+import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.port.BlockStore.Location;
+import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.Chain;
 import io.quorate.chain.members.MemberFiles;
@@ -131,6 +136,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private final List<String> operatorCalls = new ArrayList<>();
     private final List<PeerNetwork.Ban> bans = new ArrayList<>();
     private volatile Runnable onRead = () -> {};
+    private Runnable onSnapshot = () -> {};
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
     private long oldest;
@@ -741,7 +747,13 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public synchronized StateSnapshot snapshot() {
+        onSnapshot.run();
         return state.snapshot(new Height(chain.size() - 1L));
+    }
+
+    /** Sets a callback that runs whenever a snapshot of the state is taken. */
+    synchronized void onSnapshot(Runnable next) {
+        onSnapshot = next;
     }
 
     @Override

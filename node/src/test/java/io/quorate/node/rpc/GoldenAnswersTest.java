@@ -1,5 +1,7 @@
 package io.quorate.node.rpc;
 
+import java.util.List;
+import io.quorate.modules.approvals.StatementCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,6 +28,8 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,6 +153,7 @@ class GoldenAnswersTest {
         chain();
         governance();
         lists();
+        approvals();
         consensus();
         operator();
         String now = transcript.toString();
@@ -203,6 +208,40 @@ class GoldenAnswersTest {
         call("system.quorum.list", "{'limit':1}");
         call("system.quorum.list", "{'status':'DECIDED'}");
         call("system.instances", "{'member':'alice','after':'alice/a'}");
+    }
+
+    private void approvals() {
+        TestPolicy policy = new TestPolicy(
+                FakeNode.CHAIN, "alice/releases", ApprovalFixture.MEMBERS, Instant.ofEpochMilli(START));
+        Opening first = policy.request("v1");
+        Opening second = policy.request("ci", "v1", 2);
+        Opening amendment = policy.amendment("all-three", next -> next.setAmendmentGroups(3));
+        call("approvals.send", ApprovalFixture.json(policy.publish()));
+        call("approvals.statement", ApprovalFixture.json(TestPolicy.unsigned(StatementCalls.open(first))));
+        for (Map<String, Object> statement : List.of(
+                policy.open(first),
+                policy.open(first),
+                policy.vote("ben", Choice.REJECT, first, 1),
+                policy.vote("ben", Choice.REJECT, first, 1),
+                policy.cancel(first),
+                policy.open(second),
+                policy.vote("ann", Choice.APPROVE, second, 1),
+                policy.open(amendment))) {
+            call("approvals.relay", ApprovalFixture.json(statement));
+        }
+        call("approvals.waiting", "[]");
+        call("approvals.waiting", "['alice/releases','bob']");
+        call("approvals.get", "['alice/releases','v1']");
+        call("approvals.get", "['alice/releases','v2']");
+        for (String person : List.of("ann", "ben", "cat")) {
+            call("approvals.relay", ApprovalFixture.json(policy.vote(person, Choice.APPROVE, amendment, 1)));
+        }
+        call("approvals.get", "['alice/releases','all-three',true]");
+        call("approvals.send", ApprovalFixture.json(policy.revoke("ann", true)));
+        call("approvals.list", "['alice/releases']");
+        call("approvals.policy", "['" + policy.pin() + "']");
+        call("approvals.policy", "['alice/none']");
+        call("chain.receipt", "{'policy':'" + policy.pin() + "','request':'v1'}");
     }
 
     private void transactionsAndValues() {

@@ -97,7 +97,10 @@ class TokenScopesTest {
         Set<String> reads = allowedMethods("reader");
         assertThat(reads)
                 .contains("chain.head", "system.get_state", "chain.receipt", "subscribe", "tx.wait")
+                .contains("approvals.policy", "approvals.waiting", "approvals.list", "approvals.get", "approvals.statement")
                 .doesNotContain(
+                        "approvals.relay",
+                        "approvals.send",
                         "system.register",
                         "system.quorum.open",
                         "kv.put",
@@ -108,7 +111,7 @@ class TokenScopesTest {
                 .noneMatch(name -> name.startsWith("token.") || name.startsWith("node.") || name.endsWith(".submit"));
         Set<String> submits = allowedMethods("writer");
         assertThat(submits.containsAll(reads) && submits.removeAll(reads)).isTrue();
-        assertThat(submits).containsExactly("member.submit", "tx.submit");
+        assertThat(submits).containsExactly("approvals.relay", "member.submit", "tx.submit");
         Set<String> votes = allowedMethods("ci");
         assertThat(votes.containsAll(reads) && votes.removeAll(reads)).isTrue();
         assertThat(votes)

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.approvals.ApprovalAnswers.Sent;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ErrorCode;
@@ -38,6 +39,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe.
  */
 final class ApprovalRelay {
+    private static final TextNode NO_BUDGET = TextNode.valueOf(RejectionCode.BUDGET_EXHAUSTED.name());
+
     private final NodeService node;
     private final StateReads reads;
     private final SignedCalls calls;
@@ -139,12 +142,27 @@ final class ApprovalRelay {
                                 ProtoJson.ofResult(
                                         node.chain().schemas(), done.result().toBytes()),
                                 done.height(),
-                                Optional.of(done.id())));
+                                Optional.of(done.id())))
+                        .thenApply(this::withRemedy);
             } catch (RpcException e) {
                 return failed(e.error());
             } catch (RuntimeException e) {
                 return CompletableFuture.failedFuture(e);
             }
+        }
+
+        /** A signer need not wait for this member's budget. The operator's own calls cannot go elsewhere. */
+        private RpcAnswer<Sent> withRemedy(RpcAnswer<Sent> answer) {
+            if (slot.key().isPresent()
+                    && answer instanceof RpcAnswer.Failure<Sent> failure
+                    && NO_BUDGET.equals(failure.error().data().get("code"))) {
+                RpcError error = failure.error();
+                return new RpcAnswer.Failure<>(new RpcError(
+                        error.code(),
+                        error.message() + ". To go on now, send the statement to another member's node",
+                        error.data()));
+            }
+            return answer;
         }
 
         /**

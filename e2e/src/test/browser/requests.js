@@ -1,19 +1,20 @@
 'use strict';
-// An approver of acme votes in the dashboard: node requests.js URL CHROMIUM PROFILE TOKEN_FILE BANK_URL BANK_TOKEN_FILE KEYS
-// The directory KEYS has the SSH keys of acme/ann, acme/art, bank/bea and bank/ben. With the variable SCREENSHOTS, the
+// An approver of acme votes in the dashboard: node requests.js URL CHROMIUM PROFILE TOKEN_FILE BANK_URL BANK_TOKEN_FILE KEYS CHAIN
+// The directory KEYS has the SSH keys of ann, art, bea, ben and ci. Only acme has pinned the policy. With the variable SCREENSHOTS, the
 // script saves pictures in that directory; docs/images/requests.png is request-1280.png with 255 colours.
 const assert = require('node:assert/strict');
 const { execFileSync } = require('node:child_process');
 const { createHash, randomBytes } = require('node:crypto');
 const fs = require('node:fs');
 const path = require('node:path');
-const { assertReadable, open, until, untilSays, run } = require('./browser.js');
+const { ask, assertReadable, open, until, untilSays, run } = require('./browser.js');
 
-const [url, executable, profile, tokenFile, bankUrl, bankTokenFile, keys] = process.argv.slice(2);
+const [url, executable, profile, tokenFile, bankUrl, bankTokenFile, keys, chain] = process.argv.slice(2);
 const DAY = 86_400_000;
-const RELEASE = 'bank/payments-2.4.0';
+const POLICY = 'bank/releases';
+const RELEASE = 'payments-2.4.0';
 const MARKUP = '<img src=x onerror="window.hit=1">';
-const HOSTILE = `bank/${MARKUP} $(touch hit) #?%zz \u05e9\u05dc\u05d5\u05dd ${'W'.repeat(50)}`;
+const HOSTILE = `${MARKUP} $(touch hit) #?attempt=7%zz/${'W'.repeat(50)}`;
 
 const sha256 = (text) => createHash('sha256').update(text).digest('hex');
 
@@ -32,42 +33,68 @@ function sign(name, input) {
   return execFileSync('ssh-keygen', ['-q', '-Y', 'sign', '-n', 'quorate-vote', '-f', path.join(keys, name)], { input, encoding: 'utf8' });
 }
 
-async function voteElsewhere(node, instanceId, decision, value, comment) {
-  const vote = { instanceId, decision, value, comment };
-  const { statement } = await node('system.quorum.statement', vote);
-  await node('system.quorum.relay_vote', { ...vote, signature: sign(instanceId.split('/')[1], statement) });
+const keyOf = (name) => ({ ssh: Buffer.from(fs.readFileSync(path.join(keys, `${name}.pub`), 'utf8').split(' ')[1], 'base64').toString('hex') });
+const fingerprint = (name) => execFileSync('ssh-keygen', ['-l', '-f', path.join(keys, name)], { encoding: 'utf8' }).split(' ')[1];
+const person = (name) => ({ name, keys: [keyOf(name)] });
+const idOf = (name, number = 1, amendment = false) => ({ name: { policy: POLICY, name, amendment }, number });
+const NOW = Math.floor(Date.now() / 1000) * 1000;
+
+/** One person of each member approves. */
+const VERSION = {
+  chain,
+  policy: POLICY,
+  number: 1,
+  groups: [
+    { name: 'acme', member: 'acme', people: ['ann', 'art'].map(person) },
+    { name: 'bank', member: 'bank', people: ['bea', 'ben'].map(person) },
+  ],
+  requesters: [{ member: 'bank', person: person('ci') }],
+  minGroups: 2,
+  perGroup: 1,
+  amendmentGroups: 2,
+};
+let pin;
+
+async function relay(signer, call) {
+  const { statement } = await bank('approvals.statement', { call, consistency: 'linearizable' });
+  await bank('approvals.relay', { call, signature: sign(signer, statement) });
+}
+
+const openAttempt = (id, rest) => relay('ci', { open: { opening: { id, version: pin, signer: 'ci', deadline: NOW + 3 * DAY, ...rest } } });
+
+function voteElsewhere(signer, attempt, choice, comment) {
+  return relay(signer, { [choice === 'APPROVE' ? 'approve' : 'oppose']: { attempt, vote: { signer, number: 1, choice, comment } } });
 }
 
 async function openRequests() {
-  const now = Math.floor(Date.now() / 1000) * 1000;
-  const groups = { quorum: 'groups', groups: [['acme/ann', 'acme/art'], ['bank/bea', 'bank/ben']] };
-  await bank('system.quorum.open', {
-    decision: RELEASE,
-    ...groups,
-    deadlineMillis: now + 3 * DAY,
+  ({ pin } = (await bank('approvals.send', { call: { publish: VERSION } })).result);
+  const release = {
+    description: 'Release 2.4.0 of the payment gateway.\nAdds instant transfers, and fixes the rounding of refunds.',
+    link: 'https://git.example.org/payments/releases/2.4.0',
     request: {
-      description: 'Release 2.4.0 of the payment gateway.\nAdds instant transfers, and fixes the rounding of refunds.',
-      link: 'https://git.example.org/payments/releases/2.4.0',
-      subjects: ['payments-2.4.0.tar.gz', 'payments-2.4.0.sbom.json'].map((name) => ({ name, sha256: sha256(name) })),
-      validUntilMillis: now + 30 * DAY,
+      subjects: ['payments-2.4.0.sbom.json', 'payments-2.4.0.tar.gz'].map((name) => ({ name, sha256: sha256(name) })),
+      validUntil: NOW + 30 * DAY,
     },
-  });
-  await bank('system.quorum.open', { decision: 'bank/internal', instances: ['bea'], request: { description: 'Only for the bank' } });
-  await bank('system.quorum.open', { decision: 'bank/plain', totalInstances: 1 });
-  await voteElsewhere(bank, 'bank/bea', RELEASE, 'approve', 'Rebuilt from the tag; the digests match.');
+  };
+  await openAttempt(idOf(RELEASE), release);
+  await voteElsewhere('ben', idOf(RELEASE), 'REJECT', 'Wait for the load test.');
+  await relay('ci', { cancel: { attempt: idOf(RELEASE) } });
+  await openAttempt(idOf(RELEASE, 2), release);
+  await voteElsewhere('bea', idOf(RELEASE, 2), 'APPROVE', 'Rebuilt from the tag; the digests match.');
+  await openAttempt(idOf('internal'), { description: 'Only the bank is missing', request: {} });
+  await voteElsewhere('art', idOf('internal'), 'APPROVE', '');
+
+  const bait = await bank('approvals.send', { call: { publish: { ...VERSION, policy: 'bank/bait' } } });
+  await openAttempt({ name: { policy: 'bank/bait', name: 'bait' }, number: 1 }, { version: bait.result.pin, description: 'Sign me', request: {} });
 }
 
 async function openHostileRequest() {
-  await bank('system.quorum.open', {
-    decision: HOSTILE,
-    instances: ['acme/ann', 'bank/bea', 'bank/ben'],
-    request: {
-      description: `<script>window.hit=1</script>${'W'.repeat(900)}\ne${'\u0301'.repeat(200)}${'\n'.repeat(300)}end`,
-      link: `https://git.example.org@evil.example/"onclick="window.hit=1${'W'.repeat(400)}`,
-      subjects: [{ name: `${MARKUP}\`touch hit\`\u05e9\u05dc\u05d5\u05dd${'W'.repeat(190)}`, sha256: sha256('') }],
-    },
+  await openAttempt(idOf(HOSTILE), {
+    description: `widget\u200d.tar.gz\\u200d<script>window.hit=1</script>\u05e9\u05dc\u05d5\u05dd${'W'.repeat(900)}\ne${'\u0301'.repeat(200)}${'\n'.repeat(300)}end`,
+    link: `https://git.example.org@evil.example/"onclick="window.hit=1${'W'.repeat(400)}`,
+    request: { subjects: [{ name: `${MARKUP}\`touch hit\`${'W'.repeat(190)}`, sha256: sha256('') }] },
   });
-  await voteElsewhere(bank, 'bank/bea', HOSTILE, 'reject', `${MARKUP}${'W'.repeat(220)}`);
+  await voteElsewhere('bea', idOf(HOSTILE), 'REJECT', `no\u00ad<img src=x onerror=window.hit=1>${'W'.repeat(210)}`);
 }
 
 /** The approver's computer, with a key in the usual place and a folder of downloads. */
@@ -83,7 +110,7 @@ class Computer {
   }
 
   async showStatement(action, comment) {
-    await this.page.getByLabel('Approver').selectOption('acme/ann');
+    await this.page.getByLabel('Approver').selectOption(fingerprint('ann'));
     await this.page.getByRole('radio', { name: action }).check();
     await this.page.getByLabel('Comment').fill(comment);
     await this.page.getByRole('button', { name: 'Show the statement' }).click();
@@ -97,7 +124,7 @@ class Computer {
     const earlier = fs.readdirSync(this.downloads).length;
     const file = path.join(this.downloads, earlier === 0 ? 'quorate-statement.txt' : `quorate-statement (${earlier}).txt`);
     await download.saveAs(file);
-    assert.equal(fs.readFileSync(file, 'utf8'), await this.page.locator('#statement').textContent());
+    assert.equal(fs.readFileSync(file, 'utf8').replaceAll('\u200d', '\\u200d'), await this.page.locator('#statement').textContent());
   }
 
   async runDisplayedLine(shell) {
@@ -122,9 +149,9 @@ async function inspect(page, name) {
   }
 }
 
-async function useToken(page, name, scopes) {
+async function useToken(page, name, scopes, node = acme) {
   const token = randomBytes(32).toString('hex');
-  await acme('token.create', { name, scopes, sha256: sha256(token) });
+  await node('token.create', { name, scopes, sha256: sha256(token) });
   await page.locator('#token-text').fill(token);
   await page.locator('#token-text').press('Enter');
   await page.locator('#token').waitFor({ state: 'hidden' });
@@ -133,31 +160,36 @@ async function useToken(page, name, scopes) {
 
 run(async () => {
   await openRequests();
+  await ask('wait for both nodes');
   const { context, page, complaints, elsewhere } = await open(executable, profile, url);
   const computer = new Computer(page);
-  const ballot = (voter) => page.locator('#ballots li', { hasText: voter });
+  const ballot = (voter) => page.locator('#ballots li', { has: page.getByText(voter, { exact: true }) });
   await page.goto(url);
   await useToken(page, 'viewer', ['read']);
 
-  // The request that waits for this member comes first, and a decision that is not signed is not listed.
+  // The request that waits for this member comes first, and that of a policy which is not pinned is not listed.
   await untilSays(page, '#to-requests', '1 waiting');
   await page.locator('#to-requests').click();
-  await untilSays(page, '#waiting-requests', 'Waits for acme/ann, acme/art');
-  assert.deepEqual(await page.locator('#requests h3').allTextContents(), [RELEASE, 'bank/internal']);
+  await untilSays(page, '#waiting-requests', 'Missing: ann, art');
+  assert.deepEqual(await page.locator('#requests h3').allTextContents(), [`Request ${RELEASE}`, 'Request internal']);
+  assert.equal(await page.locator('#requests .notice:visible').count(), 0);
 
-  // A request has its own address.
+  // An attempt has its own address, and shows what became of those before it.
   await page.getByRole('link', { name: RELEASE }).click();
-  assert.equal(page.url(), `${url}#requests/${RELEASE}`);
+  assert.equal(page.url(), `${url}#requests/${POLICY}/request/${RELEASE}?attempt=2`);
   await page.reload();
-  await ballot('bank/bea').filter({ hasText: /approve\d{4}-.* UTCRebuilt from the tag/ }).waitFor();
-  await ballot('acme/ann').filter({ hasText: 'missing' }).waitFor();
+  await ballot('bea').filter({ hasText: /approve\d{4}-.* UTCRebuilt from the tag/ }).waitFor();
+  await ballot('ann').filter({ hasText: 'missing' }).waitFor();
+  await page.locator('#earlier li', { hasText: /Attempt 1 CANCELLED.*ben: reject "Wait for the load test."/ }).waitFor();
+  assert.equal(await page.locator('#not-pinned').isVisible(), false);
   await untilSays(page, '#subjects', sha256('payments-2.4.0.tar.gz'));
   await untilSays(page, '#request-deadline', 'in 2 days');
   await untilSays(page, '#request-validity', 'in 29 days');
   const link = page.locator('#request-link a');
   assert.equal(await link.textContent(), await link.getAttribute('href'));
   assert.equal(await link.getAttribute('rel'), 'noopener noreferrer');
-  assert.deepEqual(await page.locator('#voter option').allTextContents(), ['Choose your name', 'acme/ann', 'acme/art']);
+  assert.deepEqual((await page.locator('#voter option').allTextContents()).slice(1),
+    ['ann', 'art', 'bea', 'ben'].map((name) => `${name} (${fingerprint(name)})`));
 
   // She downloads a rejection, and changes her mind. That takes the old statement off the page.
   await computer.showStatement('Reject', '');
@@ -170,7 +202,7 @@ run(async () => {
   await computer.download();
   const line = await page.locator('#command').textContent();
   const statement = await page.locator('#statement').textContent();
-  assert.match(statement, /^quorate-vote-v1\n[^]*voter: acme\/ann\nvalue: approve\ncomment: Staging has run it for a week.\n$/);
+  assert.match(statement, /^quorate-request-vote-v1\n[^]*signer: ann\nnumber: 1\nvote: approve\ncomment: Staging has run it for a week.\n$/);
   const approval = await computer.runDisplayedLine('bash');
 
   // A token that may only read is told so. Neither a new token nor the votes of others change the form.
@@ -178,63 +210,96 @@ run(async () => {
   await untilSays(page, '#signing-error', 'needs a token with the scope submit');
   await useToken(page, 'approver', ['read', 'submit']);
   await page.locator('#signature').focus();
-  await voteElsewhere(acme, 'acme/art', RELEASE, 'approve', '');
-  await untilSays(page, '#request-status', 'decided: approve');
+  await voteElsewhere('art', idOf(RELEASE, 2), 'APPROVE', '');
+  await untilSays(page, '#request-status', 'APPROVED');
   assert.equal(await page.locator('#statement').textContent(), statement);
   assert.equal(await page.locator('#comment').inputValue(), 'Staging has run it for a week.');
   assert.equal(await page.locator('#signature').inputValue(), approval);
   assert.equal(await page.evaluate(() => document.activeElement.id), 'signature');
 
   // Mistakes get one line, and spend no vote.
-  for (const [wrong, problem] of [['hello', 'BEGIN SSH SIGNATURE'], [rejection, 'not of this statement'], [sign('art', statement), 'sign with that one']]) {
+  for (const [wrong, problem] of [['hello', 'BEGIN SSH SIGNATURE'], [rejection, 'not valid for this statement'], [sign('art', statement), fingerprint('art')]]) {
     await computer.send(wrong);
     await untilSays(page, '#signing-error', problem);
     assert.doesNotMatch(await page.locator('#signing-error').textContent(), /\n/);
   }
   await inspect(page, 'mistake');
   await computer.send(approval);
-  await untilSays(page, '#sent', 'The vote of acme/ann is recorded');
-  await ballot('acme/ann').filter({ hasText: /approve.*, lateStaging has run/ }).waitFor();
+  await untilSays(page, '#sent', 'The approval of ann is recorded');
+  await ballot('ann').filter({ hasText: /approve.*Staging has run/ }).waitFor();
 
   await computer.showStatement('Withdraw', 'Refunds fail in staging.');
-  assert.equal(await page.getByRole('radio').count(), 1);
+  assert.equal(await page.getByRole('radio', { name: 'Approve' }).count(), 0);
   await computer.download();
   await computer.send(await computer.runDisplayedLine('sh'));
-  await ballot('acme/ann').filter({ hasText: /withdrawn by the voter.*Refunds fail in staging/ }).waitFor();
-  assert.equal(await page.locator('#withdrawn-later').isVisible(), true);
-  await inspect(page, 'withdrawn');
+  await ballot('ann').filter({ hasText: /withdraw.*Refunds fail in staging/ }).waitFor();
+
+  // The approval now rests on art's key. Once that is reported as stolen, the request is no longer green, and ann is asked.
+  assert.equal(await page.locator('#request-status[data-tone="good"]').textContent(), 'APPROVED');
+  await acme('approvals.send', { call: { revoke: { policy: POLICY, key: keyOf('art'), stolen: true } } });
+  await untilSays(page, '#request-status[data-tone="open"]', 'WAITING');
+  const { attempt } = await acme('approvals.get', { policy: POLICY, name: RELEASE });
+  assert.equal(await page.locator('#request-reason').textContent(), attempt.summary.reason);
+  await ballot('art').filter({ hasText: 'reported as stolen' }).waitFor();
+  assert.equal(await ballot('art').locator('[data-tone="good"]').count(), 0);
+  await untilSays(page, '#waiting-count', '2 waiting');
+  await page.getByLabel('Approver').selectOption(fingerprint('art'));
+  await untilSays(page, '#voter-note', 'This key is revoked');
+  assert.equal(await page.getByRole('radio').count(), 0);
+  await inspect(page, 'stolen');
+  await computer.showStatement('Approve', '');
+  await computer.download();
+  await computer.send(await computer.runDisplayedLine('sh'));
+  await untilSays(page, '#request-status', 'APPROVED');
 
   // What a hostile member writes stays text, fits the page, and does not reach the shell.
   await openHostileRequest();
   await page.locator('#to-requests').click();
   await untilSays(page, '#waiting-requests', HOSTILE);
+  await untilSays(page, '#waiting-requests', String.raw`widget\u200d.tar.gz`);
   await inspect(page, 'list');
-  await page.locator('#waiting-requests a').click();
-  await untilSays(page, '#request-topic', HOSTILE);
-  await untilSays(page, '#request-description', '<script>');
-  await untilSays(page, '#ballots', MARKUP);
+  await page.getByRole('link', { name: HOSTILE }).click();
+  await untilSays(page, '#request-name', HOSTILE);
+  await untilSays(page, '#request-description', String.raw`widget\u200d.tar.gz\\u200d<script>`);
+  await untilSays(page, '#ballots', String.raw`no\u00ad<img src=x`);
+  await untilSays(page, '#subjects', MARKUP);
   await untilSays(page, '#request-link', 'not a safe link');
   assert.equal(await page.locator('#request-link a').count(), 0);
-  await computer.showStatement('Reject', '');
+  await computer.showStatement('Reject', 'hid\u200dden');
   await inspect(page, 'hostile');
   assert.equal(await page.locator('#command').textContent(), line);
   await computer.download();
   await computer.send(await computer.runDisplayedLine('sh'));
-  await untilSays(page, '#request-status', 'decided: reject');
-  await until(page, () => document.querySelector('#waiting-count').textContent === '');
+  await untilSays(page, '#request-status', 'REJECTED');
+  await untilSays(page, '#waiting-count', '1 waiting');
   assert.equal(await page.locator('main img, main script').count(), 0);
   assert.equal(await page.evaluate(() => window.hit), undefined);
   assert.equal(fs.existsSync(path.join(computer.downloads, 'hit')), false);
 
-  // Addresses that name no request, and a request in which this member has no vote.
-  for (const [topic, problem] of [['bank/none', 'no decision "bank/none"'], ['bank/plain', 'is not signed']]) {
-    await page.goto(`${url}#requests/${topic}`);
+  // An amendment shows its difference and its warnings, and takes effect by a vote on this page.
+  const groups = [{ ...VERSION.groups[0], people: [person('ann')] }, VERSION.groups[1]];
+  await openAttempt(idOf('remove-art', 1, true), { nextVersion: { ...VERSION, number: 2, previous: pin, groups } });
+  await voteElsewhere('ben', idOf('remove-art', 1, true), 'APPROVE', '');
+  await page.locator('#to-requests').click();
+  await page.locator('#waiting-requests').getByRole('link', { name: 'Amendment remove-art' }).click();
+  await untilSays(page, '#warnings', 'can never be amended again: "ann"');
+  assert.deepEqual(await page.locator('#changes li').allTextContents(), [`- person "art" of group "acme" has the key ${fingerprint('art')}`]);
+  await computer.showStatement('Approve', '');
+  await untilSays(page, '#statement', `next-version: ${await page.locator('#next-pin').textContent()}`);
+  await inspect(page, 'amendment');
+  await computer.download();
+  await computer.send(await computer.runDisplayedLine('sh'));
+  await untilSays(page, '#request-status', 'IN_EFFECT');
+  await until(page, () => document.querySelector('#waiting-count').textContent === '');
+
+  // Addresses that name no request, and one of a policy that is not pinned.
+  for (const [address, problem] of [[`${POLICY}/request/none`, 'no request "none"'], ['bank/none/request/v1', 'no policy']]) {
+    await page.goto(`${url}#requests/${address}`);
     await untilSays(page, '#request-problem', problem);
     assert.equal(await page.locator('#request-body').isVisible(), false);
   }
-  await page.goto(`${url}#requests/bank/internal`);
-  await page.getByText('Only for the bank').last().waitFor();
-  assert.equal(await page.locator('#sign').isVisible(), false);
+  await page.goto(`${url}#requests/bank/bait/request/bait`);
+  await page.locator('#not-pinned').waitFor();
 
   // The node's page was hidden when it loaded, and is drawn when it appears.
   await page.locator('#to-node').click();
@@ -244,5 +309,12 @@ run(async () => {
   // A browser itself complains of what is refused.
   assert.deepEqual(complaints.filter((text) => !/Authentication failed|status of 401/.test(text)), []);
   assert.deepEqual(elsewhere, []);
+
+  // A node without pins lists nothing, and says how to pin.
+  await page.goto(`${bankUrl}#requests`);
+  await useToken(page, 'viewer', ['read'], bank);
+  await page.locator('#no-pins', { hasText: '--policies' }).waitFor();
+  assert.equal(await page.locator('#requests section:visible').count(), 0);
+  await inspect(page, 'unpinned');
   await context.close();
 });

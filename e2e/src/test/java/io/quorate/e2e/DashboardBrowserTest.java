@@ -1,5 +1,7 @@
 package io.quorate.e2e;
 
+import java.util.stream.IntStream;
+import io.quorate.api.text.Quoted;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,18 +87,17 @@ class DashboardBrowserTest {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                 .validators("acme", "bank")
                 .production()
-                .start()) {
-            for (String approver : List.of("acme/ann", "acme/art", "bank/bea", "bank/ben")) {
-                String[] name = approver.split("/", -1);
-                Path key = directory.resolve(name[1]);
+                .prepare()) {
+            cluster.start("acme", Map.of("policies", "bank/releases"));
+            cluster.start("bank");
+            cluster.awaitBlocks(1);
+            for (String name : List.of("ann", "art", "bea", "ben", "ci")) {
+                Path key = directory.resolve(name);
                 Programs.Ran made = Programs.run(
                         directory,
                         "",
                         List.of(keygen.toString(), "-q", "-t", "ed25519", "-N", "", "-f", key.toString()));
                 assertThat(made.status()).as(made.toString()).isZero();
-                String line =
-                        Files.readString(directory.resolve(name[1] + ".pub")).strip();
-                operator(cluster, name[0]).result("system.register", Map.of("instanceId", approver, "sshKey", line));
             }
             try (BrowserScript script = BrowserScript.start(
                     installed,
@@ -105,15 +106,27 @@ class DashboardBrowserTest {
                     cluster.tokenFile("acme").toString(),
                     cluster.node("bank").rpcUrl() + "/",
                     cluster.tokenFile("bank").toString(),
-                    directory.toString())) {
+                    directory.toString(),
+                    cluster.genesis().chain().hash().toHex())) {
+                script.awaitRequest("wait for both nodes");
+                cluster.assertSameChain();
+                script.done();
                 script.awaitSuccess();
             }
         }
     }
 
-    private static Rpc operator(InProcessCluster cluster, String member) throws IOException {
-        return new Rpc(cluster.node(member))
-                .with(Optional.of(Files.readString(cluster.tokenFile(member)).strip()));
+    /** Each character first in a line and within it, except those that a browser may know and Java does not. */
+    @Test
+    void thePageEscapesTheSameCharactersAsTheCommandLine(@TempDir Path directory) throws Exception {
+        Files.write(
+                directory.resolve("quoted.txt"),
+                IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+                        .filter(character -> Character.isDefined(character) || character == 0xffff)
+                        .mapToObj(Character::toString)
+                        .map(character -> Quoted.whole(character + "x" + character))
+                        .toList());
+        BrowserScript.runWithoutBrowser(directory, "escapes.test.mjs", List.of("format.js"));
     }
 
     @Test

@@ -1,42 +1,47 @@
-// One request: what is asked, who has voted, and who is missing. Its texts come from other members.
+// One attempt: what is asked, who has voted, and who is missing. Its texts come from other members.
+// The status and its reason are the node's. The page counts no votes, so it cannot disagree with a gate.
 
 import { byId, each, html, mark, quote, setText } from './dom.js';
-import { count, deadline, time, whole, words } from './format.js';
+import { deadline, escaped, time, whole, words } from './format.js';
 
-const WITHDRAWN = {
-  VOTER: 'withdrawn by the voter',
-  OPERATOR: 'withdrawn by an operator',
-  STOLEN_KEY: 'withdrawn because the key was reported stolen',
+export const LIST = '#requests';
+
+const TONES = { WAITING: 'open', APPROVED: 'good', IN_EFFECT: 'good', REJECTED: 'bad', APPROVE: 'good', REJECT: 'bad' };
+const VOID = {
+  REPLACED: 'This person has since signed with another key.',
+  STOLEN: 'This vote does not count, because its key was reported as stolen.',
 };
 
-const tone = (value) => (value === 'approve' ? 'good' : value === 'reject' ? 'bad' : 'plain');
-
-export function showStatus(element, { status, result }) {
-  quote(element, result === undefined ? words(status) : `decided: ${result}`, '');
-  mark(element, 'tone', status === 'OPEN' ? 'open' : tone(result));
+/** The address of an attempt, which also identifies it. */
+export function addressOf({ policy, amendment, name, attempt }) {
+  return `${LIST}/${policy}/${amendment ? 'amendment' : 'request'}/${encodeURIComponent(name).replaceAll('%2F', '/')}?attempt=${attempt}`;
 }
 
-export function showRequest(decision, now) {
-  const { request } = decision.signed;
-  const { deadlineMillis } = decision.rules;
-  quote(byId('request-topic'), decision.topic, '');
-  showStatus(byId('request-status'), decision);
-  byId('request-text').hidden = request.description === undefined && request.link === undefined;
-  setText(byId('request-author'), `Written by ${decision.openerMember}`);
-  setText(byId('request-description'), request.description ?? '');
-  showLink(byId('request-link'), request.link ?? '');
-  setText(byId('request-opened'), `${time(decision.openedTimeMillis)} by ${decision.openerMember}`);
-  setText(byId('request-deadline'), deadlineMillis === undefined ? 'none' : deadline(deadlineMillis, now));
-  setText(byId('request-validity'), request.validUntilMillis === undefined ? 'without an end' : deadline(request.validUntilMillis, now));
-  setText(byId('request-rule'), rule(decision.rules));
-  showSubjects(request.subjects);
-  showVotes(decision);
+export const titleOf = ({ amendment, name }) => `${amendment ? 'Amendment' : 'Request'} ${name}`;
+
+export function showStatus(element, { status }) {
+  setText(element, status);
+  mark(element, 'tone', TONES[status] ?? 'plain');
 }
 
-function rule({ quorum, required, groups, perGroup, totalInstances }) {
-  return quorum === 'groups'
-    ? `${whole(required)} of ${count(groups, 'group', 'groups')}, with ${count(perGroup, 'vote', 'votes')} from each`
-    : `${whole(required)} of ${count(totalInstances, 'vote', 'votes')}`;
+/** Shows a result of approvals.get. */
+export function showRequest({ attempt, earlier, asOf: { timeMillis: now } }) {
+  const { summary } = attempt;
+  quote(byId('request-name'), titleOf(summary), '');
+  showStatus(byId('request-status'), summary);
+  setText(byId('request-reason'), summary.reason);
+  setText(byId('request-policy'), `${summary.policy}, version ${whole(attempt.versionNumber)}`);
+  setText(byId('request-opened'), `${time(summary.openedMillis)} by ${summary.signer}, as attempt ${whole(summary.attempt)}`);
+  setText(byId('request-deadline'), deadline(summary.deadlineMillis, now));
+  setText(byId('request-validity'), attempt.validUntilMillis === undefined ? 'without an end' : deadline(attempt.validUntilMillis, now));
+  byId('request-text').hidden = attempt.description === '' && attempt.link === undefined;
+  setText(byId('request-author'), `Written by ${summary.signer}`);
+  setText(byId('request-description'), attempt.description.split('\n').map(escaped).join('\n'));
+  showLink(byId('request-link'), attempt.link ?? '');
+  showSubjects(attempt.subjects);
+  showChanges(attempt.nextVersion);
+  showVotes(attempt);
+  showEarlier(earlier);
 }
 
 /** Shows the address as the browser resolves it, so that it cannot pass for that of another host. */
@@ -71,37 +76,58 @@ function showSubjects(subjects) {
   });
 }
 
-function showVotes({ electors, signed: { ballots, takesVotes } }) {
-  const groups = new Map(electors.map(({ instanceId, group }) => [instanceId, group]));
-  const missing = electors.filter((elector) => !ballots.some((ballot) => ballot.instanceId === elector.instanceId));
-  setText(byId('ballots-note'), `${whole(ballots.length)} of ${whole(electors.length)} have voted`);
-  byId('withdrawn-later').hidden = !ballots.some(({ withdrawal }) => withdrawal?.whileOpen === false);
-  each(byId('ballots').querySelector('ul'), [...ballots, ...missing], (entry) => entry.instanceId, ballotLine, (item, entry) => {
-    const { instanceId, value, timeMillis, late, comment, withdrawal } = entry;
-    const [voter, vote, when, remark, end, reason] = item.children;
-    setText(voter, instanceId);
-    mark(voter, 'tag', groups.get(instanceId) === undefined ? '' : `group ${groups.get(instanceId)}`);
-    quote(vote, value ?? '', '');
-    mark(vote, 'tone', withdrawal === undefined ? tone(value) : 'withdrawn');
-    mark(when, 'tone', value === undefined && takesVotes ? 'open' : 'plain');
-    setText(when, value === undefined ? (takesVotes ? 'missing' : 'did not vote') : `${time(timeMillis)}${late ? ', late' : ''}`);
-    showComment(remark, comment);
-    setText(end, withdrawal === undefined ? '' : `${WITHDRAWN[withdrawal.cause]}, ${time(withdrawal.timeMillis)}`);
-    showComment(reason, withdrawal?.comment);
+function showChanges(next) {
+  byId('changes').hidden = next === undefined;
+  if (next === undefined) return;
+  setText(byId('changes-note'), `what ends (-) and begins (+) with version ${whole(next.number)}`);
+  setText(byId('next-pin'), next.pin);
+  showLines(byId('changes').querySelector('ul'), 'li', 'foreign', next.changes.length === 0 ? ['No rule or key changes.'] : next.changes);
+  showLines(byId('warnings'), 'p', 'foreign warning', next.warnings.map((warning) => `Warning: ${warning}.`));
+}
+
+function showLines(parent, tag, classes, lines) {
+  each(parent, lines, (line) => line, (line) => html(tag, { class: classes }, line), () => {});
+}
+
+function showVotes({ votes, voters, summary: { missing } }) {
+  const silent = missing.filter((name) => !votes.some((vote) => vote.signer === name && vote.standing === 'STANDS'));
+  const lines = [...votes, ...silent.map((signer) => ({ signer }))];
+  each(byId('ballots').querySelector('ul'), lines, ({ key, signer }) => `${key} ${signer}`, ballotLine, (item, line) => {
+    const { signer, key, choice, timeMillis, comment, standing } = line;
+    const [voter, vote, when, remark, note] = item.children;
+    const member = voters.find((one) => (key === undefined ? one.name === signer : one.key === key))?.member;
+    setText(voter, signer);
+    mark(voter, 'tag', member === undefined ? '' : `member ${member}`);
+    setText(vote, words(choice ?? ''));
+    mark(vote, 'tone', standing in VOID ? 'void' : TONES[choice] ?? 'plain');
+    setText(when, choice === undefined ? 'missing' : time(timeMillis));
+    mark(when, 'tone', choice === undefined ? 'open' : 'plain');
+    remark.hidden = comment === undefined;
+    quote(remark, escaped(comment ?? ''), '');
+    setText(note, VOID[standing] ?? '');
   });
 }
 
 function ballotLine() {
   return html('li', {},
     html('p', { class: 'name' }),
-    html('p', { class: 'foreign vote' }),
+    html('p', { class: 'vote' }),
     html('p', { class: 'when' }),
     html('blockquote', { class: 'foreign' }),
-    html('p', { class: 'more withdrawal' }),
-    html('blockquote', { class: 'foreign' }));
+    html('p', { class: 'more warning' }));
 }
 
-function showComment(element, comment) {
-  element.hidden = comment === undefined;
-  quote(element, comment ?? '', '');
+function showEarlier(earlier) {
+  byId('earlier').hidden = earlier.length === 0;
+  const make = ({ summary }) => html('li', {},
+    html('p', {}, html('a', { href: addressOf(summary) }, `Attempt ${whole(summary.attempt)}`), ' ', html('span')),
+    html('p', { class: 'foreign quiet' }),
+    html('div'));
+  each(byId('earlier').querySelector('ul'), earlier, ({ summary }) => addressOf(summary), make, (item, { summary, objections }) => {
+    const [head, reason, remarks] = item.children;
+    showStatus(head.lastElementChild, summary);
+    setText(reason, summary.reason);
+    showLines(remarks, 'blockquote', 'foreign', objections.map(({ signer, choice, comment }) =>
+      `${signer}: ${words(choice)}${comment === undefined ? '' : ` "${escaped(comment)}"`}`));
+  });
 }

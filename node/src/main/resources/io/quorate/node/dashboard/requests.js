@@ -1,34 +1,31 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
 import { byId, each, html, mark, quote, setText } from './dom.js';
-import { count, deadline, whole } from './format.js';
-import { showRequest, showStatus } from './request.js';
+import { deadline, escaped, whole } from './format.js';
+import { addressOf, LIST, showRequest, showStatus, titleOf } from './request.js';
 import { SigningForm } from './signing.js';
 
-const LIST = '#requests';
 const PAGE = 24;
-// So that one member's flood of requests leaves room for those of the others.
-const PER_OPENER = 12;
-// One call examines a bounded number of decisions, most of which may not be signed.
-const CALLS_PER_PAGE = 4;
+const ADDRESS = new RegExp(`^${LIST}/([^/]+/[^/]+)/(request|amendment)/([^?]+)(?:[?]attempt=([0-9]+))?$`);
 const STALE = { consistency: 'stale' };
 
-/** What the address names: the `page`, and for a single request its `topic`. */
+/** What the address names: the `page`, and for a single attempt the `wanted` parameters of approvals.get. */
 function route() {
-  if (!location.hash.startsWith(`${LIST}/`)) return { page: location.hash === LIST ? 'requests' : 'main' };
+  if (!`${location.hash}/`.startsWith(`${LIST}/`)) return { page: 'main' };
+  const match = ADDRESS.exec(location.hash);
+  if (match === null) return { page: 'requests' };
+  const [, policy, kind, name, attempt] = match;
   try {
-    return { page: 'request', topic: decodeURIComponent(location.hash.slice(LIST.length + 1)) };
+    return { page: 'request', wanted: { policy, amendment: kind === 'amendment', name: decodeURIComponent(name), attempt: attempt && Number(attempt) } };
   } catch {
     return { page: 'requests' };
   }
 }
 
-const addressOf = (topic) => `${LIST}/${encodeURIComponent(topic).replaceAll('%2F', '/')}`;
-
 export class Requests {
   #connection;
   #form;
-  #pages = { waiting: 1, latest: 1 };
+  #pages = { waiting: 1, other: 1 };
   #refreshes = 0;
 
   /** `onError` gets the failures of refreshes that the user has caused, and `onDenied` is told that a token lacks a scope. */
@@ -52,51 +49,51 @@ export class Requests {
 
   async refresh() {
     const turn = ++this.#refreshes;
-    const { page, topic } = route();
+    const { page, wanted } = route();
     const { member } = await this.#connection.call('system.identity');
-    const [waiting, latest, found] = await Promise.all([
-      member === undefined ? { lines: [], more: false } : this.#list({ waitingFor: member, perOpener: PER_OPENER * this.#pages.waiting }, this.#pages.waiting),
-      page === 'requests' ? this.#list({ signed: true }, this.#pages.latest) : undefined,
-      page === 'request' ? this.#find(topic) : undefined,
-    ]);
+    const inbox = await this.#connection.call('approvals.waiting', { member, ...STALE });
+    const others = page === 'requests' ? await this.#lists(inbox.policies) : undefined;
+    const found = page === 'request' ? await this.#find(wanted) : undefined;
     if (turn !== this.#refreshes) return; // the user has moved on, or has voted since
 
-    setText(byId('waiting-count'), waiting.lines.length === 0 ? '' : `${whole(waiting.lines.length)}${waiting.more ? '+' : ''} waiting`);
-    if (latest !== undefined) showLists(member, waiting, latest);
+    const waiting = member === undefined ? [] : inbox.attempts;
+    setText(byId('waiting-count'), waiting.length === 0 ? '' : `${whole(waiting.length)}${inbox.complete ? '' : '+'} waiting`);
+    if (others !== undefined) {
+      showPins(inbox, member);
+      showLists(waiting, this.#pages.waiting, others, inbox.asOf.timeMillis);
+    }
     if (found === undefined) return;
     setText(byId('request-problem'), found.problem ?? '');
     byId('request-body').hidden = found.problem !== undefined;
     if (found.problem !== undefined) return;
-    showRequest(found.decision, found.now);
-    this.#form.update(found.decision, member);
+    byId('not-pinned').hidden = inbox.policies.includes(found.attempt.summary.policy);
+    showRequest(found);
+    this.#form.update(found.attempt);
   }
 
-  /** One line for each topic, with all the instances that it waits for. */
-  async #list(filter, pages) {
-    const lines = new Map();
+  /** One policy after the other, so that many pins do not fill the node's queue of calls. */
+  async #lists(policies) {
+    const lists = [];
+    for (const policy of policies) lists.push(await this.#list(policy, true), await this.#list(policy, false));
+    return lists;
+  }
+
+  /** The first pages of a policy's requests or amendments, and whether it has `more`. */
+  async #list(policy, amendments) {
+    const lines = [];
     let after;
-    let now;
-    let skipped = false;
-    for (let calls = 0; calls < pages * CALLS_PER_PAGE && lines.size < pages * PAGE; calls++) {
-      const { decisions, skippedOpeners, next, asOf } = await this.#connection.call('system.quorum.list', { ...filter, after, limit: Math.min(100, pages * PAGE), ...STALE });
-      for (const line of decisions) {
-        if (!lines.has(line.topic)) lines.set(line.topic, { ...line, voters: [] });
-        if (line.waitingFor !== undefined) lines.get(line.topic).voters.push(line.waitingFor);
-      }
-      now = asOf.timeMillis;
+    for (let page = 0; page < this.#pages.other && (page === 0 || after !== undefined); page++) {
+      const { attempts, next } = await this.#connection.call('approvals.list', { policy, amendments, after, limit: PAGE, ...STALE });
+      lines.push(...attempts);
       after = next;
-      skipped ||= skippedOpeners.length > 0;
-      if (next === undefined) break;
     }
-    return { lines: [...lines.values()], more: skipped || after !== undefined, now };
+    return { lines, more: after !== undefined };
   }
 
-  /** The signed decision with this topic, or the `problem` why there is none to show. */
-  async #find(topic) {
+  /** The attempt, or the `problem` why there is none to show. */
+  async #find(wanted) {
     try {
-      const { decision, asOf } = await this.#connection.call('system.get_state', { decision: topic, ...STALE });
-      if (decision.signed !== undefined) return { decision, now: asOf.timeMillis };
-      return { problem: decision.pruned ? 'This decision has been pruned.' : 'This decision is not signed, so it has no request.' };
+      return await this.#connection.call('approvals.get', { ...wanted, ...STALE });
     } catch (failure) {
       if (failure.code === 0) throw failure;
       return { problem: `The node cannot show this request: ${failure.message}` };
@@ -116,23 +113,42 @@ function showPage() {
   return byId(page);
 }
 
-function showLists(member, waiting, latest) {
-  byId('waiting-requests').hidden = member === undefined;
+function showPins({ policies, unknownPins, complete }, member) {
+  byId('no-pins').hidden = policies.length + unknownPins.length > 0;
+  byId('unknown-pins').hidden = unknownPins.length === 0;
+  setText(byId('unknown-pins'), `The chain has no policy ${unknownPins.join(' and no policy ')}. Publish it, or correct the node's setting policies.`);
+  byId('waiting-requests').hidden = member === undefined || policies.length === 0;
+  byId('other-requests').hidden = policies.length === 0;
+  byId('incomplete').hidden = complete;
   setText(byId('waiting-title'), `Waiting for ${member}`);
-  showList(byId('waiting-requests'), waiting);
-  const above = new Set(waiting.lines.map((line) => line.topic));
-  showList(byId('latest-requests'), { ...latest, lines: latest.lines.filter((line) => !above.has(line.topic)) });
 }
 
-function showList(section, { lines, more, now }) {
+function showLists(waiting, pages, others, now) {
+  // Each signer has a page of their own, so that one's flood of requests leaves room for those of the others.
+  const counts = new Map();
+  const shown = waiting.filter(({ policy, signer }) => {
+    const key = `${policy} ${signer}`;
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+    return counts.get(key) <= pages * PAGE;
+  });
+  showList(byId('waiting-requests'), { lines: shown, more: shown.length < waiting.length, waits: 'yes', now });
+  const above = new Set(waiting.map(addressOf));
+  const lines = others.flatMap((list) => list.lines).filter((line) => !above.has(addressOf(line)));
+  showList(byId('other-requests'), { lines, more: others.some((list) => list.more), waits: 'no', now });
+}
+
+function showList(section, { lines, more, waits, now }) {
   section.querySelector('.empty').hidden = lines.length > 0 || more;
   section.querySelector('button').hidden = !more;
-  each(section.querySelector('ul'), lines, (line) => line.topic, card, (item, line) => fillCard(item, line, now));
+  each(section.querySelector('ul'), lines, addressOf, card, (item, line) => {
+    mark(item, 'waits', waits);
+    fillCard(item, line, now);
+  });
 }
 
-function card({ topic }) {
+function card(line) {
   return html('li', {},
-    html('h3', {}, html('a', { href: addressOf(topic), class: 'foreign' })),
+    html('h3', {}, html('a', { href: addressOf(line), class: 'foreign' })),
     html('p', { class: 'status' }),
     html('p', { class: 'foreign summary' }),
     html('p', { class: 'quiet rules' }),
@@ -141,14 +157,10 @@ function card({ topic }) {
 
 function fillCard(item, line, now) {
   const [title, status, summary, rules, asked] = item.children;
-  quote(title.firstElementChild, line.topic, '');
+  const waits = line.status === 'WAITING';
+  quote(title.firstElementChild, titleOf(line), '');
   showStatus(status, line);
-  mark(item, 'waits', line.voters.length > 0 ? 'yes' : 'no');
-  quote(summary, line.title ?? '', '');
-  setText(rules, [
-    `opened by ${line.openerMember}`,
-    `${whole(line.ballotCount)} of ${whole(line.totalInstances)} have voted`,
-    ...(line.status === 'OPEN' && line.deadlineMillis !== undefined ? [`deadline ${deadline(line.deadlineMillis, now)}`] : []),
-  ].join(' · '));
-  setText(asked, line.voters.length === 0 ? '' : `Waits for ${line.voters.join(', ')}`);
+  quote(summary, escaped(line.title), '');
+  setText(rules, [line.policy, `opened by ${line.signer}`, ...(waits ? [`deadline ${deadline(line.deadlineMillis, now)}`] : [])].join(' · '));
+  setText(asked, waits ? `Missing: ${line.missing.join(', ')}` : '');
 }

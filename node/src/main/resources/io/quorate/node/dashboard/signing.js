@@ -1,9 +1,11 @@
-// The form in which an approver of this node's member gets a statement, and hands back its signature.
+// The form in which an approver of any member gets a statement, and hands back its signature.
 
 import { byId, each, html, setText } from './dom.js';
+import { escaped } from './format.js';
+import { addressOf } from './request.js';
 
 const PERMISSION_DENIED = -32007;
-const WITHDRAW = 'withdraw';
+const NOUNS = { APPROVE: 'approval', REJECT: 'rejection', WITHDRAW: 'withdrawal' };
 
 /** Only the approver changes what was typed and the statement that is shown. A refresh changes neither. */
 export class SigningForm {
@@ -11,8 +13,8 @@ export class SigningForm {
   #handlers;
   #choice = byId('choice');
   #signing = byId('signing');
-  #decision;
-  /** The parameters of the statement that is shown, or is being fetched. Its signature is sent with exactly these. */
+  #attempt;
+  /** The statement that is shown, or is being fetched. Its signature is sent with exactly its `call`. */
   #draft;
 
   constructor(connection, handlers) {
@@ -29,14 +31,19 @@ export class SigningForm {
     onSubmit(this.#signing, () => this.#send());
   }
 
-  /** Offers the form for the current state of a decision. */
-  update(decision, member) {
-    if (decision.topic !== this.#decision?.topic) this.#reset();
-    this.#decision = decision;
-    const voters = decision.electors.map(({ instanceId }) => instanceId).filter((name) => name.split('/')[0] === member);
-    byId('sign').hidden = voters.length === 0;
-    each(byId('voter'), ['', ...voters], (name) => name, (name) => html('option', { value: name }, name || 'Choose your name'), () => {});
+  /** Offers the form for the current state of an attempt. */
+  update(attempt) {
+    const { summary, voters } = attempt;
+    if (this.#attempt === undefined || addressOf(summary) !== addressOf(this.#attempt.summary)) this.#reset();
+    this.#attempt = attempt;
+    // The choice is of a key, because in an amendment two keys of one name can belong to different versions.
+    const option = ({ key, name }) => html('option', { value: key }, key === '' ? 'Choose your name and key' : `${name} (${key})`);
+    each(byId('voter'), [{ key: '' }, ...voters], ({ key, name }) => `${key} ${name}`, option, () => {});
     this.#offerActions();
+  }
+
+  #voter() {
+    return this.#attempt.voters.find(({ key }) => key === byId('voter').value);
   }
 
   #reset() {
@@ -53,48 +60,34 @@ export class SigningForm {
   }
 
   #offerActions() {
-    const voter = byId('voter').value;
-    const { ballots, takesVotes } = this.#decision.signed;
-    const ballot = ballots.find(({ instanceId }) => instanceId === voter);
-    const mayVote = voter !== '' && ballot === undefined && takesVotes;
-    const mayWithdraw = ballot !== undefined && ballot.withdrawal === undefined;
-    for (const action of this.#choice.elements.action) {
-      action.disabled = !action.checked && !(action.value === WITHDRAW ? mayWithdraw : mayVote);
-    }
+    const voter = this.#voter();
+    const { actions, note } = voter === undefined ? { actions: [], note: '' } : offer(this.#attempt, voter);
+    for (const action of this.#choice.elements.action) action.disabled = !action.checked && !actions.includes(action.value);
     byId('choice-actions').hidden = Array.from(this.#choice.elements.action).every((action) => action.disabled);
-    setText(byId('voter-note'), voter === '' ? '' : standing(ballot, this.#decision));
+    setText(byId('voter-note'), note);
   }
 
   async #showStatement() {
-    const action = this.#choice.elements.action.value;
-    const draft = {
-      instanceId: byId('voter').value,
-      decision: this.#decision.topic,
-      value: action === WITHDRAW ? undefined : action,
-      comment: byId('comment').value.trim(),
+    const voter = this.#voter();
+    const { policy, name, amendment, attempt } = this.#attempt.summary;
+    const choice = this.#choice.elements.action.value;
+    const comment = byId('comment').value.replaceAll('\t', '    ').trim();
+    const cast = {
+      attempt: { name: { policy, name, amendment }, number: attempt },
+      vote: { signer: voter.name, number: voter.nextNumber, choice, comment },
     };
+    const draft = { call: choice === 'APPROVE' ? { approve: cast } : { oppose: cast }, noun: NOUNS[choice], signer: voter.name };
     this.#discardDraft();
     this.#draft = draft;
     try {
-      const [{ statement }, { instance }] = await Promise.all([
-        this.#connection.call('system.quorum.statement', draft),
-        this.#connection.call('system.get_state', { instanceId: draft.instanceId }),
-      ]);
+      const { statement } = await this.#connection.call('approvals.statement', { call: draft.call });
       if (draft !== this.#draft) return;
-      // The key that signed a vote can always withdraw it.
-      const revokedVote = instance.revoked && action === WITHDRAW
-        ? this.#decision.signed.ballots.find(({ instanceId }) => instanceId === draft.instanceId)
-        : undefined;
-      if ((instance.revoked && revokedVote === undefined) || !instance.ssh) {
-        setText(byId('choice-error'), instance.revoked
-          ? 'Your key is revoked: ask your operator to register a new one.'
-          : 'Your key is not an SSH key: use quorate approve, quorate reject or quorate withdraw.');
-        return;
-      }
-      byId('statement').replaceChildren(...statement.match(/[^\n]*\n/g).map((line) => html('span', {}, line)));
-      setText(byId('fingerprint'), (revokedVote ?? instance).fingerprint);
+      // Only a comment can have characters outside ASCII.
+      const lines = statement.split('\n').slice(0, -1).map((line) => (line.startsWith('comment: ') ? escaped(line) : line));
+      byId('statement').replaceChildren(...lines.map((line) => html('span', {}, `${line}\n`)));
+      setText(byId('fingerprint'), voter.key);
       byId('download').href = URL.createObjectURL(new Blob([statement], { type: 'text/plain;charset=utf-8' }));
-      setText(byId('send'), `Send the ${noun(draft)}`);
+      setText(byId('send'), `Send the ${draft.noun}`);
       this.#signing.hidden = false;
       byId('statement').focus();
     } catch (failure) {
@@ -104,13 +97,12 @@ export class SigningForm {
 
   async #send() {
     const draft = this.#draft;
-    const method = draft.value === undefined ? 'system.quorum.relay_withdrawal' : 'system.quorum.relay_vote';
     setText(byId('signing-error'), '');
     try {
-      await this.#connection.call(method, { ...draft, signature: byId('signature').value });
+      await this.#connection.call('approvals.relay', { call: draft.call, signature: byId('signature').value });
       if (draft === this.#draft) {
         this.#reset();
-        setText(byId('sent'), `The ${noun(draft)} of ${draft.instanceId} is recorded.`);
+        setText(byId('sent'), `The ${draft.noun} of ${draft.signer} is recorded.`);
         byId('sent').focus();
       }
       this.#handlers.onSent();
@@ -121,13 +113,23 @@ export class SigningForm {
   }
 }
 
-const noun = (draft) => (draft.value === undefined ? 'withdrawal' : 'vote');
-
-function standing(ballot, { status, signed }) {
-  if (ballot?.withdrawal !== undefined) return 'Your vote is withdrawn. You cannot vote again.';
-  if (ballot !== undefined) return 'You have voted. If you withdraw your vote, you cannot vote again.';
-  if (!signed.takesVotes) return 'This request takes no more votes.';
-  return status === 'OPEN' ? '' : 'The request is decided. A late vote does not change that, but policies count it.';
+/** The actions that make sense for a key, and a note for its holder. The node has the last word. */
+function offer({ summary: { status }, votes }, { name, key, revoked }) {
+  if (status === 'IN_EFFECT' || status === 'SUPERSEDED') return { actions: [], note: 'This amendment takes no more votes.' };
+  if (!key.startsWith('SHA256:')) return { actions: [], note: 'This is not an SSH key: use quorate approve, quorate reject or quorate withdraw.' };
+  const standing = votes.filter((vote) => vote.signer === name && vote.standing === 'STANDS' && vote.choice !== 'WITHDRAW');
+  const own = standing.find((vote) => vote.key === key);
+  if (revoked) {
+    return own === undefined
+      ? { actions: [], note: 'This key is revoked: use another one, or have the policy amended.' }
+      : { actions: ['WITHDRAW'], note: 'This key is revoked, and can only withdraw its vote.' };
+  }
+  const takesApprovals = ['WAITING', 'APPROVED', 'REJECTED'].includes(status);
+  const actions = [...(takesApprovals ? ['APPROVE'] : []), 'REJECT', ...(standing.length > 0 ? ['WITHDRAW'] : [])];
+  return {
+    actions: actions.filter((action) => action !== own?.choice),
+    note: standing.length > 0 ? `Your ${NOUNS[(own ?? standing[0]).choice]} stands. A new statement replaces it.` : '',
+  };
 }
 
 function explain({ code, message }) {

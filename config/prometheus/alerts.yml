@@ -129,4 +129,4 @@ groups:
           severity: info
         annotations:
           summary: "requests that wait for a vote of the member of {{ $labels.instance }}: {{ $value }}"
-          description: "Tell the approvers. They see the requests in that node's dashboard, or with quorate decision list --waiting."
+          description: "Tell the approvers. They see the requests in that node's dashboard, or with quorate approval list --waiting."

@@ -317,7 +317,7 @@ class PrometheusTest {
                           - exp_labels: {severity: info, instance: asked}
                             exp_annotations:
                               summary: "requests that wait for a vote of the member of asked: 2"
-                              description: "Tell the approvers. They see the requests in that node's dashboard, or with quorate decision list --waiting."
+                              description: "Tell the approvers. They see the requests in that node's dashboard, or with quorate approval list --waiting."
                       - {alertname: RequestWaiting, eval_time: 3m}
                 """);
     }

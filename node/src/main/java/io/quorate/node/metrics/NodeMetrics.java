@@ -270,11 +270,11 @@ public final class NodeMetrics implements AutoCloseable {
         gauge("consensus.active.power", "Voting power of the active participants", activePower::get);
         gauge(
                 "approval.requests.waiting",
-                "Open signed decisions that lack a vote of an instance of this node's member",
+                "Requests and amendments of the pinned policies that wait for a person of this node's member",
                 () -> waitingRequests);
         gauge(
                 "approval.longest.wait.seconds",
-                "Age of the oldest request that waits for this node's member, by block time; 0 if none waits",
+                "Block time since the oldest request or amendment that waits for this node's member was opened; 0 if none waits",
                 () -> longestWaitSeconds);
         Gauge.builder("clock.offset", () -> clockOffsetSeconds)
                 .description("How far this machine's clock is ahead of most validators'")

@@ -291,6 +291,8 @@ run(async () => {
   await computer.send(await computer.runDisplayedLine('sh'));
   await untilSays(page, '#request-status', 'IN_EFFECT');
   await until(page, () => document.querySelector('#waiting-count').textContent === '');
+  await bank('approvals.send', { call: { revoke: { policy: POLICY, key: keyOf('ben'), stolen: true } } });
+  await ballot('ben').filter({ hasText: 'reported as stolen', hasNotText: 'does not count' }).waitFor();
 
   // Addresses that name no request, and one of a policy that is not pinned.
   for (const [address, problem] of [[`${POLICY}/request/none`, 'no request "none"'], ['bank/none/request/v1', 'no policy']]) {

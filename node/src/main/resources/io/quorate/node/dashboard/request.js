@@ -89,7 +89,7 @@ function showLines(parent, tag, classes, lines) {
   each(parent, lines, (line) => line, (line) => html(tag, { class: classes }, line), () => {});
 }
 
-function showVotes({ votes, voters, summary: { missing } }) {
+function showVotes({ votes, voters, summary: { missing, status } }) {
   const silent = missing.filter((name) => !votes.some((vote) => vote.signer === name && vote.standing === 'STANDS'));
   const lines = [...votes, ...silent.map((signer) => ({ signer }))];
   each(byId('ballots').querySelector('ul'), lines, ({ key, signer }) => `${key} ${signer}`, ballotLine, (item, line) => {
@@ -99,12 +99,14 @@ function showVotes({ votes, voters, summary: { missing } }) {
     setText(voter, signer);
     mark(voter, 'tag', member === undefined ? '' : `member ${member}`);
     setText(vote, words(choice ?? ''));
-    mark(vote, 'tone', standing in VOID ? 'void' : TONES[choice] ?? 'plain');
+    // An amendment that is in effect keeps the votes that installed it.
+    const kept = status === 'IN_EFFECT' && standing === 'STOLEN';
+    mark(vote, 'tone', standing in VOID && !kept ? 'void' : TONES[choice] ?? 'plain');
     setText(when, choice === undefined ? 'missing' : time(timeMillis));
     mark(when, 'tone', choice === undefined ? 'open' : 'plain');
     remark.hidden = comment === undefined;
     quote(remark, escaped(comment ?? ''), '');
-    setText(note, VOID[standing] ?? '');
+    setText(note, kept ? 'The key of this vote was reported as stolen.' : VOID[standing] ?? '');
   });
 }
 

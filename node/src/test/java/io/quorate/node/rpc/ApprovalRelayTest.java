@@ -1,5 +1,7 @@
 package io.quorate.node.rpc;
 
+import java.time.Instant;
+import java.time.InstantSource;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.crypto.ssh.SshSignature;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
@@ -248,7 +250,7 @@ class ApprovalRelayTest extends ApprovalFixture {
 
     @Test
     void aMemberWithoutBudgetStillRelaysWhatStopsARequest() {
-        start(new FakeNode().withBudget(new StorageBudget(2_000_000, Duration.ofDays(365))));
+        start(new FakeNode().withClock(InstantSource.fixed(Instant.now())).withBudget(new StorageBudget(1_000_000, Duration.ofDays(1))));
         List<Opening> requests = IntStream.range(0, 10)
                 .mapToObj(number -> open(policy.request("v" + number), "ben"))
                 .toList();

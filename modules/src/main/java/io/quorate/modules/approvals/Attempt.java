@@ -48,6 +48,11 @@ public final class Attempt {
     private final Map<String, KeyState> keyStates = new LinkedHashMap<>();
 
     Attempt(StateReader tables, StoredOpening stored) {
+        this(tables, stored, readVersion(tables, stored.getOpening().getVersion()));
+    }
+
+    /** @param version the one that the opening names */
+    Attempt(StateReader tables, StoredOpening stored, PolicyVersion version) {
         this.tables = tables;
         this.stored = stored;
         Opening opening = stored.getOpening();
@@ -57,7 +62,7 @@ public final class Attempt {
                         ApprovalTables.POLICIES, id.getName().getPolicy())
                 .getCurrent()
                 .equals(opening.getVersion());
-        versions.add(readVersion(tables, opening.getVersion()));
+        versions.add(version);
         if (opening.hasNextVersion()) {
             versions.add(PolicyVersion.charged(tables, opening.getNextVersion()));
         }

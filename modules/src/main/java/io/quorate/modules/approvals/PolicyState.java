@@ -159,7 +159,8 @@ public record PolicyState(StateReader tables, String name) {
      */
     public boolean waiting(BlockTime time, Consumer<Attempt> consumer) {
         ByteString version = currentHash();
-        List<String> signers = current()
+        PolicyVersion current = current();
+        List<String> signers = current
                 .holders()
                 .map(KeyHolder::name)
                 .distinct()
@@ -172,7 +173,8 @@ public record PolicyState(StateReader tables, String name) {
             complete &= ids.size() <= share;
             ids.stream()
                     .limit(share)
-                    .map(id -> Attempt.require(tables, id))
+                    .map(id -> tables.getOrDefault(ApprovalTables.OPENINGS, ApprovalTables.keyOf(id)))
+                    .map(opening -> new Attempt(tables, opening, current))
                     .filter(attempt -> Verdicts.status(attempt, time) == Status.WAITING)
                     .forEach(consumer);
         }

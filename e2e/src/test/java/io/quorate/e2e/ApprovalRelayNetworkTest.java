@@ -13,7 +13,6 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.rpc.TestPolicy;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +30,9 @@ class ApprovalRelayNetworkTest {
             throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                 .validators("acme", "bank")
-                .genesis(genesis -> genesis.putObject("storageBudget").put("bytes", 1_000_000).put("period", "24h"))
+                .genesis(genesis -> genesis.putObject("storageBudget")
+                        .put("bytes", 1_000_000)
+                        .put("period", "24h"))
                 .start()) {
             Rpc acme = new Rpc(cluster.node("acme"));
             Rpc bank = new Rpc(cluster.node("bank"));
@@ -66,13 +67,16 @@ class ApprovalRelayNetworkTest {
             acme.result("approvals.relay", policy.vote("ben", WITHDRAW, first, 2));
             acme.result("approvals.relay", policy.cancel(requests.get(1)));
             acme.result("approvals.send", policy.revoke("ben", true));
-            assertThat(acme.answer("kv.put", Map.of("key", "junk", "value", "x")).at("/error/data/code").textValue())
+            assertThat(acme.answer("kv.put", Map.of("key", "junk", "value", "x"))
+                            .at("/error/data/code")
+                            .textValue())
                     .as("the budget was used up all the time")
                     .isEqualTo("BUDGET_EXHAUSTED");
             assertThat(verify(cluster, acme, policy, first))
                     .isInstanceOfSatisfying(
                             ApprovalResult.Judged.class,
-                            judged -> assertThat(judged.verdict().getStatus().name()).isEqualTo("REJECTED"));
+                            judged -> assertThat(judged.verdict().getStatus().name())
+                                    .isEqualTo("REJECTED"));
         }
     }
 

@@ -20,7 +20,8 @@ class WaitingRequestsTest {
     private static final String LONGEST_WAIT = "approval_longest_wait_seconds";
 
     @Test
-    void onlyTheMemberThatIsAskedLogsAndCountsARequestAlsoAfterARestartOrATheft(@TempDir Path directory) throws Exception {
+    void onlyTheMemberThatIsAskedLogsAndCountsARequestAlsoAfterARestartOrATheft(@TempDir Path directory)
+            throws Exception {
         try (LogCapture log = new LogCapture("quorate.requests", Level.INFO);
                 InProcessCluster cluster = InProcessCluster.in(directory)
                         .validators("acme", "bank")
@@ -42,7 +43,8 @@ class WaitingRequestsTest {
             assertThat(requests(log))
                     .singleElement()
                     .asString()
-                    .startsWith("request \"v2\" (attempt 1) of policy bank/releases waits for a vote of \"ann\", \"ben\", \"cat\"");
+                    .startsWith(
+                            "request \"v2\" (attempt 1) of policy bank/releases waits for a vote of \"ann\", \"ben\", \"cat\"");
 
             cluster.restart("acme");
             cluster.await("the request is logged again", () -> requests(log).size() == 2);

@@ -1,6 +1,5 @@
 package io.quorate.api.approvals;
 
-import java.util.function.IntConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -17,10 +16,10 @@ import io.quorate.modules.statements.VoterKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -113,7 +112,11 @@ class VersionTextTest {
     /** A new field must be added to the lines and to {@link #mutate}. The chain itself checks policy, number and previous. */
     @Test
     void theMutationsKnowAllFields() {
-        assertThat(List.of(Version.getDescriptor(), Group.getDescriptor(), Person.getDescriptor(), Requester.getDescriptor()))
+        assertThat(List.of(
+                        Version.getDescriptor(),
+                        Group.getDescriptor(),
+                        Person.getDescriptor(),
+                        Requester.getDescriptor()))
                 .extracting(type -> type.getFields().size())
                 .containsExactly(10, 3, 2, 2);
     }
@@ -124,7 +127,8 @@ class VersionTextTest {
         Person.Builder person =
                 random.nextBoolean() ? pick(group.getPeopleBuilderList(), random) : requester.getPersonBuilder();
         Person another = person(pick(NAMES, random), random.nextInt(KEYS.size()));
-        Person.Builder colleague = pick(pick(version.getGroupsBuilderList(), random).getPeopleBuilderList(), random);
+        Person.Builder colleague =
+                pick(pick(version.getGroupsBuilderList(), random).getPeopleBuilderList(), random);
         List<Runnable> mutations = List.of(
                 () -> version.setChain(ByteString.copyFrom(
                         Sha256.hash(new byte[] {(byte) random.nextInt()}).toBytes())),
@@ -132,13 +136,20 @@ class VersionTextTest {
                 () -> version.setAmendmentGroups(random.nextInt(1, 4)),
                 () -> version.setPerGroup(random.nextInt(1, 3)),
                 () -> version.setRequesterVotes(!version.getRequesterVotes()),
-                () -> version.addGroupsBuilder().setName(pick(NAMES, random)).setMember("acme").addPeople(another),
-                () -> version.addRequestersBuilder().setMember(pick(MEMBERS, random)).setPerson(another),
-                () -> version.addRequestersBuilder().setMember(group.getMember()).setPerson(group.getPeople(0)),
+                () -> version.addGroupsBuilder()
+                        .setName(pick(NAMES, random))
+                        .setMember("acme")
+                        .addPeople(another),
+                () -> version.addRequestersBuilder()
+                        .setMember(pick(MEMBERS, random))
+                        .setPerson(another),
+                () -> version.addRequestersBuilder()
+                        .setMember(group.getMember())
+                        .setPerson(group.getPeople(0)),
                 () -> group.setName(pick(NAMES, random)),
                 () -> group.setMember(pick(MEMBERS, random)),
-                () -> version.getGroupsBuilderList().forEach(each -> each.addPeople(
-                        person(pick(NAMES, random), random.nextInt(KEYS.size())))),
+                () -> version.getGroupsBuilderList()
+                        .forEach(each -> each.addPeople(person(pick(NAMES, random), random.nextInt(KEYS.size())))),
                 () -> group.addPeople(another),
                 () -> requester.setMember(pick(MEMBERS, random)),
                 () -> person.setName(pick(NAMES, random)),

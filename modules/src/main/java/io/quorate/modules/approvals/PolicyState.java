@@ -171,8 +171,7 @@ public record PolicyState(StateReader tables, String name) {
     public boolean waiting(BlockTime time, Consumer<Attempt> consumer) {
         ByteString version = currentHash();
         PolicyVersion current = current();
-        List<String> signers = current
-                .holders()
+        List<String> signers = current.holders()
                 .map(KeyHolder::name)
                 .distinct()
                 .filter(signer -> !beforeDeadline(version, signer, time, 1).isEmpty())

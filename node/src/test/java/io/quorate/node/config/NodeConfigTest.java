@@ -1,9 +1,9 @@
 package io.quorate.node.config;
 
-import io.quorate.api.approvals.PolicyReference;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.approvals.PolicyReference;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
@@ -49,7 +49,9 @@ class NodeConfigTest {
         String pin = "ab".repeat(32);
 
         assertThat(config(Map.of("chain", "dev")).rpc().policies()).isEmpty();
-        assertThat(config(Map.of("chain", "dev", "policies", pin + ",acme/releases")).rpc().policies())
+        assertThat(config(Map.of("chain", "dev", "policies", pin + ",acme/releases"))
+                        .rpc()
+                        .policies())
                 .extracting(PolicyReference::text)
                 .containsExactly(pin, "acme/releases");
         for (String wrong : List.of("releases", pin.substring(1), "acme/", "acme/a b")) {

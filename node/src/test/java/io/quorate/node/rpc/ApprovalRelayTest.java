@@ -1,9 +1,5 @@
 package io.quorate.node.rpc;
 
-import java.time.Instant;
-import java.time.InstantSource;
-import io.quorate.protocol.types.Rejection;
-import io.quorate.crypto.ssh.SshSignature;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
@@ -13,15 +9,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Lift;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -71,7 +71,9 @@ class ApprovalRelayTest extends ApprovalFixture {
                 .contains(TestPolicy.key("ben").fingerprint());
         assertThat(refusal(vote, signature(vote, TestPolicy.signer("ann"), "git")))
                 .contains("-n quorate-vote");
-        assertThat(refusal(vote, valid.replace("U1NI", ""))).contains("malformed").hasLineCount(1);
+        assertThat(refusal(vote, valid.replace("U1NI", "")))
+                .contains("malformed")
+                .hasLineCount(1);
         assertThat(refusal(vote, valid.replace("-----END SSH SIGNATURE-----", "")))
                 .contains("give both lines");
         assertThat(refusal(policy.publish(), valid)).contains("only the calls open, approve");
@@ -94,8 +96,18 @@ class ApprovalRelayTest extends ApprovalFixture {
         int before = sent();
 
         for (String call : List.of(
-                "{}", "[]", "7", "{'nothing':{}}", "{'open':{}}", "{'approve':{}}", "{'oppose':{'vote':{'choice':9}}}",
-                "{'cancel':{}}", "{'lift':{}}", "{'revoke':{}}", "{'publish':{}}", "{'prune':{}}")) {
+                "{}",
+                "[]",
+                "7",
+                "{'nothing':{}}",
+                "{'open':{}}",
+                "{'approve':{}}",
+                "{'oppose':{'vote':{'choice':9}}}",
+                "{'cancel':{}}",
+                "{'lift':{}}",
+                "{'revoke':{}}",
+                "{'publish':{}}",
+                "{'prune':{}}")) {
             Map<String, Object> unsigned = Map.of("call", RpcHarness.parse(call.replace('\'', '"')));
             assertThat(List.of(
                             rpc.error("approvals.statement", json(unsigned)),
@@ -139,7 +151,8 @@ class ApprovalRelayTest extends ApprovalFixture {
     private List<JsonNode> atOnce(Map<String, ?> first, Map<String, ?> second) throws Exception {
         FakeNode.Behaviour ledger = rpc.node.behaviour();
         CompletableFuture<Transaction> held = new CompletableFuture<>();
-        rpc.node.behave(transaction -> held.complete(transaction) ? new FakeNode.Fate.Silence() : ledger.of(transaction));
+        rpc.node.behave(
+                transaction -> held.complete(transaction) ? new FakeNode.Fate.Silence() : ledger.of(transaction));
         CompletableFuture<JsonNode> one = callAside(first);
         Transaction transaction = held.get();
         CompletableFuture<Void> tried = new CompletableFuture<>();
@@ -250,7 +263,9 @@ class ApprovalRelayTest extends ApprovalFixture {
 
     @Test
     void aMemberWithoutBudgetStillRelaysWhatStopsARequest() {
-        start(new FakeNode().withClock(InstantSource.fixed(Instant.now())).withBudget(new StorageBudget(1_000_000, Duration.ofDays(1))));
+        start(new FakeNode()
+                .withClock(InstantSource.fixed(Instant.now()))
+                .withBudget(new StorageBudget(1_000_000, Duration.ofDays(1))));
         List<Opening> requests = IntStream.range(0, 10)
                 .mapToObj(number -> open(policy.request("v" + number), "ben"))
                 .toList();

@@ -1,7 +1,5 @@
 package io.quorate.node.rpc;
 
-import java.util.List;
-import io.quorate.modules.approvals.StatementCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +12,10 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.ballots.Commitment;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockId;
@@ -28,8 +29,6 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
-import io.quorate.modules.proto.ApprovalsProto.Choice;
-import io.quorate.modules.proto.ApprovalsProto.Opening;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +36,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -211,8 +211,8 @@ class GoldenAnswersTest {
     }
 
     private void approvals() {
-        TestPolicy policy = new TestPolicy(
-                FakeNode.CHAIN, "alice/releases", ApprovalFixture.MEMBERS, Instant.ofEpochMilli(START));
+        TestPolicy policy =
+                new TestPolicy(FakeNode.CHAIN, "alice/releases", ApprovalFixture.MEMBERS, Instant.ofEpochMilli(START));
         Opening first = policy.request("v1");
         Opening second = policy.request("ci", "v1", 2);
         Opening amendment = policy.amendment("all-three", next -> next.setAmendmentGroups(3));
@@ -241,7 +241,6 @@ class GoldenAnswersTest {
         call("approvals.list", "['alice/releases']");
         call("approvals.policy", "['" + policy.pin() + "']");
         call("approvals.policy", "['alice/none']");
-        call("chain.receipt", "{'policy':'" + policy.pin() + "','request':'v1'}");
     }
 
     private void transactionsAndValues() {

@@ -1,15 +1,5 @@
 package io.quorate.node.rpc;
 
-import io.quorate.modules.approvals.ApprovalsModule;
-import io.quorate.protocol.types.BlockTime;
-import java.util.Map;
-import io.quorate.chain.module.Operation;
-import io.quorate.api.module.ProtoJson;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.approvals.StatementCalls;
-import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionResult;
-import io.quorate.modules.statements.VoteSignature;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
@@ -17,16 +7,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.approvals.PolicyReference;
+import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.approvals.ApprovalsModule;
+import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.statements.VoteSignature;
 import io.quorate.node.health.WaitingRequests;
 import io.quorate.node.rpc.builtin.PinnedRequests;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,8 +132,8 @@ class PolicyMethodsTest extends ApprovalFixture {
     @Test
     void anOldPinFollowsThePolicyThroughItsAmendments() {
         open(policy.request("v1"));
-        Opening amendment =
-                open(policy.amendment("add-dan", next -> next.getGroupsBuilder(2).addPeople(TestPolicy.person("dan"))));
+        Opening amendment = open(
+                policy.amendment("add-dan", next -> next.getGroupsBuilder(2).addPeople(TestPolicy.person("dan"))));
         assertThat(waiting("'key':'" + TestPolicy.key("dan").fingerprint() + "'"))
                 .containsExactly("add-dan");
 
@@ -243,8 +243,7 @@ class PolicyMethodsTest extends ApprovalFixture {
         Opening first = open(policy.request("v1"), "ann", "ben");
         relay(policy.vote("ann", REJECT, first, 2));
         relay(policy.cancel(first));
-        IntStream.rangeClosed(2, 13)
-                .forEach(number -> relay(policy.cancel(open(policy.request("ci", "v1", number)))));
+        IntStream.rangeClosed(2, 13).forEach(number -> relay(policy.cancel(open(policy.request("ci", "v1", number)))));
 
         JsonNode earlier = get("'name':'v1'").get("earlier");
 

@@ -97,7 +97,12 @@ class TokenScopesTest {
         Set<String> reads = allowedMethods("reader");
         assertThat(reads)
                 .contains("chain.head", "system.get_state", "chain.receipt", "subscribe", "tx.wait")
-                .contains("approvals.policy", "approvals.waiting", "approvals.list", "approvals.get", "approvals.statement")
+                .contains(
+                        "approvals.policy",
+                        "approvals.waiting",
+                        "approvals.list",
+                        "approvals.get",
+                        "approvals.statement")
                 .doesNotContain(
                         "approvals.relay",
                         "approvals.send",

@@ -136,13 +136,14 @@ final class ApprovalRelay {
                     return CompletableFuture.completedFuture(new RpcAnswer.Result<>(unchanged.get()));
                 }
                 return calls.send(
-                        operator,
-                        operation,
-                        done -> new Sent(
-                                ProtoJson.ofResult(
-                                        node.chain().schemas(), done.result().toBytes()),
-                                done.height(),
-                                Optional.of(done.id())))
+                                operator,
+                                operation,
+                                done -> new Sent(
+                                        ProtoJson.ofResult(
+                                                node.chain().schemas(),
+                                                done.result().toBytes()),
+                                        done.height(),
+                                        Optional.of(done.id())))
                         .thenApply(this::withRemedy);
             } catch (RpcException e) {
                 return failed(e.error());

@@ -30,6 +30,7 @@ import io.quorate.node.health.RecentViews.LastVote;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;
@@ -42,6 +43,10 @@ import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.port.BlockStore.Location;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.MerkleState;
@@ -131,6 +136,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private final List<String> operatorCalls = new ArrayList<>();
     private final List<PeerNetwork.Ban> bans = new ArrayList<>();
     private volatile Runnable onRead = () -> {};
+    private Runnable onSnapshot = () -> {};
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
     private long oldest;
@@ -741,7 +747,13 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public synchronized StateSnapshot snapshot() {
+        onSnapshot.run();
         return state.snapshot(new Height(chain.size() - 1L));
+    }
+
+    /** Sets a callback that runs whenever a snapshot of the state is taken. */
+    synchronized void onSnapshot(Runnable next) {
+        onSnapshot = next;
     }
 
     @Override

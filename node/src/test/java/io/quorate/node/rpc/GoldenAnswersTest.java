@@ -12,7 +12,10 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.ballots.Commitment;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockId;
@@ -33,6 +36,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -149,6 +153,7 @@ class GoldenAnswersTest {
         chain();
         governance();
         lists();
+        approvals();
         consensus();
         operator();
         String now = transcript.toString();
@@ -203,6 +208,39 @@ class GoldenAnswersTest {
         call("system.quorum.list", "{'limit':1}");
         call("system.quorum.list", "{'status':'DECIDED'}");
         call("system.instances", "{'member':'alice','after':'alice/a'}");
+    }
+
+    private void approvals() {
+        TestPolicy policy =
+                new TestPolicy(FakeNode.CHAIN, "alice/releases", ApprovalFixture.MEMBERS, Instant.ofEpochMilli(START));
+        Opening first = policy.request("v1");
+        Opening second = policy.request("ci", "v1", 2);
+        Opening amendment = policy.amendment("all-three", next -> next.setAmendmentGroups(3));
+        call("approvals.send", ApprovalFixture.json(policy.publish()));
+        call("approvals.statement", ApprovalFixture.json(TestPolicy.unsigned(StatementCalls.open(first))));
+        for (Map<String, Object> statement : List.of(
+                policy.open(first),
+                policy.open(first),
+                policy.vote("ben", Choice.REJECT, first, 1),
+                policy.vote("ben", Choice.REJECT, first, 1),
+                policy.cancel(first),
+                policy.open(second),
+                policy.vote("ann", Choice.APPROVE, second, 1),
+                policy.open(amendment))) {
+            call("approvals.relay", ApprovalFixture.json(statement));
+        }
+        call("approvals.waiting", "[]");
+        call("approvals.waiting", "['alice/releases','bob']");
+        call("approvals.get", "['alice/releases','v1']");
+        call("approvals.get", "['alice/releases','v2']");
+        for (String person : List.of("ann", "ben", "cat")) {
+            call("approvals.relay", ApprovalFixture.json(policy.vote(person, Choice.APPROVE, amendment, 1)));
+        }
+        call("approvals.get", "['alice/releases','all-three',true]");
+        call("approvals.send", ApprovalFixture.json(policy.revoke("ann", true)));
+        call("approvals.list", "['alice/releases']");
+        call("approvals.policy", "['" + policy.pin() + "']");
+        call("approvals.policy", "['alice/none']");
     }
 
     private void transactionsAndValues() {

@@ -95,6 +95,8 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
                     Cause.UNKNOWN_PIN, "no version of a policy has this hash: check the pin and the chain");
         }
         Name name = policy.get().nameOf(question.name(), false);
+        // Otherwise the order in which a verifier counts would decide whether it misses an entry.
+        policy.get().latest(name).forEach(Attempt::readKeyStates);
         Optional<Attempt> standing = Verdicts.standing(tables, name, question.validAt());
         if (standing.isEmpty()) {
             return new Finding.Refused(Cause.NOT_REQUESTED, "the policy has no request of this name");

@@ -68,7 +68,9 @@ public final class Attempt {
         }
         for (int index = 0; index < state.getVotes(); index++) {
             StoredVote vote = tables.getOrDefault(ApprovalTables.VOTES, ApprovalTables.keyOf(id, index));
-            votes.put(PolicyKeys.signerOf(vote.getSigned()), vote);
+            VoterKey key = PolicyKeys.signerOf(vote.getSigned());
+            Formats.require(!votes.containsKey(key), "a key has two entries among the votes");
+            votes.put(key, vote);
         }
     }
 
@@ -238,6 +240,13 @@ public final class Attempt {
     /** A key approves only while it has an opposition left, so that it can always take the approval back. */
     boolean hasApprovalLeft(VoterKey key) {
         return voteOf(key).getApprovals() < MAX_APPROVALS && voteOf(key).getOppositions() < MAX_OPPOSITIONS;
+    }
+
+    /** Reads the state of every key in the versions, so that no later question can meet an entry that a receipt lacks. */
+    void readKeyStates() {
+        versions.stream()
+                .flatMap(PolicyVersion::holders)
+                .forEach(holder -> holder.keys().forEach(key -> stateOf(holder, key)));
     }
 
     private KeyState stateOf(KeyHolder holder, VoterKey key) {

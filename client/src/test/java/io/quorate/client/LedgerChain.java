@@ -19,6 +19,7 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.window.Absence;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -304,6 +305,16 @@ final class LedgerChain {
         try (StateSnapshot snapshot = store.snapshot()) {
 
             return build(snapshot.height(), new ReceiptEntries().claim(kind, name, snapshot), from);
+        }
+    }
+
+    /** The receipt of a request under the policy that has a version with this hash. */
+    Receipt receipt(Hash pin, String request) {
+        try (StateSnapshot snapshot = store.snapshot()) {
+            return build(
+                    snapshot.height(),
+                    ReceiptEntries.ofPolicy(snapshot, pin, Optional.of(request), false),
+                    Optional.empty());
         }
     }
 

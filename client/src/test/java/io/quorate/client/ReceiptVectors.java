@@ -57,6 +57,48 @@ final class ReceiptVectors {
         scheme("hybrid", "ed25519+ml-dsa-65");
         scheme("two-schemes", "ed25519,ed25519+ml-dsa-65");
         scheme("falcon", "falcon-1024-round3");
+        severalEntries();
+    }
+
+    private void severalEntries() {
+        VectorChain other = VectorChain.basic(out);
+        other.send(ALICE.operator().signer(), VectorChain.put("alice/colour", "blue"));
+        List<Receipt> single = List.of(
+                other.ledger.receipt("kv/values", "alice/colour"), other.ledger.receipt("approvals/policies", "a/b"));
+        Receipt receipt = VectorChain.sealed(
+                single.get(0).steps(),
+                List.of(),
+                new Receipt.Entries(single.stream()
+                        .map(each -> (Receipt.Entry) each.claim())
+                        .toList()));
+        other.proven("several entries, of which one is absent", receipt);
+        other.refused(
+                "several entries: none",
+                Check.FORM,
+                receipt,
+                wire -> wire.getEntriesBuilder().clearEntries());
+        other.refused(
+                "several entries: one has a part",
+                Check.FORM,
+                receipt,
+                wire -> wire.getEntriesBuilder()
+                        .getEntriesBuilder(1)
+                        .addParts(wire.getEntries().getEntries(0)));
+        other.refused(
+                "several entries: the last names no table",
+                Check.NAME,
+                receipt,
+                wire -> wire.getEntriesBuilder().getEntriesBuilder(1).setKind("approvals"));
+        other.refused(
+                "several entries: the first is said to be absent",
+                Check.PROOF,
+                receipt,
+                wire -> wire.getEntriesBuilder().getEntriesBuilder(0).clearValue());
+        other.refused(
+                "several entries: the last is said to be present",
+                Check.PROOF,
+                receipt,
+                wire -> wire.getEntriesBuilder().getEntriesBuilder(1).setValue(ByteString.EMPTY));
     }
 
     private void entries() {

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 final class VectorFiles {
     private final Map<String, ArrayNode> lists = new TreeMap<>();
     private final Map<String, JsonNode> chains = new TreeMap<>();
+    private final SharedBytes receipts = new SharedBytes();
 
     static String hex(byte[] bytes) {
         return HexFormat.of().formatHex(bytes);
@@ -39,6 +40,17 @@ final class VectorFiles {
                     .put("chainId", genesis.chain().hash().toHex())
                     .put("validatorsHash", genesis.validators().hash().toHex());
         }
+    }
+
+    /** A genesis that was added before. */
+    Genesis genesis(String name) {
+        return GenesisFormat.parse(
+                chains.get("genesis/" + name + ".json").toString().getBytes(UTF_8), name);
+    }
+
+    /** The member {@code receipt} of the next case of approvals.json. */
+    String abbreviated(byte[] receipt) {
+        return receipts.abbreviate(receipt);
     }
 
     /** Returns the names of the files. */

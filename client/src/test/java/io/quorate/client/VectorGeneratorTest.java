@@ -19,6 +19,9 @@ class VectorGeneratorTest {
         new EncodingVectors(out).generate();
         new ReceiptVectors(out).generate();
         new ForgedVectors(out).generate();
+        new StatementVectors(out).generate();
+        new ApprovalVectors(out).generate();
+        new ForgedApprovalVectors(out).generate();
 
         Path written = Path.of("target/vectors");
         for (String name : out.write(written)) {

@@ -10,6 +10,16 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.api.approvals.AttemptJson;
+import io.quorate.api.approvals.VerdictText;
+import io.quorate.client.ApprovalQuery;
+import io.quorate.client.ApprovalReceipts;
+import io.quorate.client.ApprovalResult;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.approvals.Subjects;
+import io.quorate.modules.proto.ApprovalsProto;
+import java.time.Duration;
+import java.time.Instant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +33,7 @@ import java.util.Optional;
 /** Reads the test vectors in docs/spec/vectors, and gives the Java verifier's verdict on cases of their shape. */
 public final class Vectors {
     /** The members of a case that say what a verifier must find. */
-    public static final List<String> VERDICT = List.of("verdict", "check", "block");
+    public static final List<String> VERDICT = List.of("verdict", "check", "block", "cause", "attempt", "status", "lapse", "missing");
 
     private static final Path DIRECTORY = Path.of("../docs/spec/vectors");
 
@@ -34,7 +44,28 @@ public final class Vectors {
         List<ObjectNode> cases =
                 Json.read(read(file)).valueStream().map(ObjectNode.class::cast).toList();
         assertThat(cases).as(file).isNotEmpty();
+        expandReceipts(cases);
         return cases;
+    }
+
+    /** Replaces each {@code receipt}, which repeats bytes of those before it, by {@code receiptHex}. */
+    private static void expandReceipts(List<ObjectNode> cases) {
+        StringBuilder all = new StringBuilder();
+        for (ObjectNode vector : cases) {
+            if (vector.has("receipt")) {
+                int start = all.length();
+                for (String word : vector.remove("receipt").asText().split(" ")) {
+                    String[] range = word.split("\\+");
+                    if (range.length == 1) {
+                        all.append(word);
+                    } else {
+                        int from = 2 * Integer.parseInt(range[0]);
+                        all.append(all.substring(from, from + 2 * Integer.parseInt(range[1])));
+                    }
+                }
+                vector.put("receiptHex", all.substring(start));
+            }
+        }
     }
 
     private static byte[] read(String file) {
@@ -67,10 +98,51 @@ public final class Vectors {
         Genesis genesis = genesis(text(vector, "genesis"));
 
         Optional<Pin> pin = Optional.ofNullable(vector.path("pin").textValue()).map(Pin::parse);
+        if (vector.has("policy")) {
+            return verdict(new ApprovalReceipts(genesis, pin).verify(receipt(vector), query(vector)));
+        }
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt(vector), pin);
         return outcome instanceof Outcome.Proven proven
                 ? verdict("proven").put("block", Pin.of(proven.under()).toString())
                 : refused((Outcome.Unproven) outcome);
+    }
+
+    private static ApprovalQuery query(JsonNode vector) {
+        return new ApprovalQuery(
+                Hash.fromHex(text(vector, "policy")),
+                text(vector, "request"),
+                vector.required("subjects")
+                        .valueStream()
+                        .map(subject -> Subjects.of(text(subject, "name"), Hash.fromHex(text(subject, "sha256"))))
+                        .toList(),
+                Instant.ofEpochMilli(vector.required("nowMillis").asLong()),
+                Optional.ofNullable(vector.get("maxAgeMillis")).map(age -> Duration.ofMillis(age.asLong())),
+                Optional.ofNullable(vector.get("atMillis")).map(time -> Instant.ofEpochMilli(time.asLong())),
+                vector.path("acceptOlderVersions").asBoolean());
+    }
+
+    private static ObjectNode verdict(ApprovalResult result) {
+        if (result instanceof ApprovalResult.Unproven unproven) {
+            return refused(unproven.refusal());
+        }
+        ObjectNode out = verdict(result.isApproved() ? "approved" : "unapproved");
+        // A command describes whatever is shown, so no forgery may make that fail.
+        result.shown().ifPresent(shown -> {
+            assertThat(VerdictText.reason(shown.attempt(), shown.verdict())).isNotBlank();
+            assertThat(AttemptJson.of(shown.attempt(), shown.verdict()).votes())
+                    .hasSameSizeAs(shown.attempt().votes());
+        });
+        if (result instanceof ApprovalResult.Refused refused) {
+            return out.put("cause", refused.cause().id());
+        }
+        ApprovalsProto.Verdict verdict = ((ApprovalResult.Judged) result).verdict();
+        out.put("attempt", verdict.getAttempt().getNumber())
+                .put("status", verdict.getStatus().name());
+        if (verdict.getStatus() == ApprovalsProto.Status.LAPSED) {
+            out.put("lapse", verdict.getLapse().name());
+        }
+        verdict.getMissingList().forEach(name -> out.withArray("missing").add(name));
+        return out;
     }
 
     private static ObjectNode refused(Outcome.Unproven refusal) {

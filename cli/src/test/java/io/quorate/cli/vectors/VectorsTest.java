@@ -27,6 +27,23 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import io.quorate.chain.module.Encoding;
+import io.quorate.client.ApprovalResult;
+import io.quorate.modules.approvals.ApprovalsModule;
+import io.quorate.modules.approvals.Openings;
+import io.quorate.modules.approvals.PolicyStatements;
+import io.quorate.modules.approvals.PolicyVersion;
+import io.quorate.modules.approvals.StatementCalls;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.proto.ApprovalsProto.Version;
+import io.quorate.modules.proto.ApprovalsProto.Vote;
+import io.quorate.modules.statements.StatementText;
+import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.statements.VoterKey;
+import io.quorate.protocol.types.ChainId;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +54,11 @@ import org.junit.jupiter.api.Test;
 class VectorsTest {
     private final Vectors vectors = new Vectors();
 
-    @Test
-    void receiptVectorsGiveTheExpectedVerdicts() {
-
+    @ParameterizedTest
+    @ValueSource(strings = {"receipts", "approvals"})
+    void receiptVectorsGiveTheExpectedVerdicts(String file) {
         List<String> wrong = new ArrayList<>();
-        for (ObjectNode vector : Vectors.cases("receipts")) {
+        for (ObjectNode vector : Vectors.cases(file)) {
             ObjectNode verdict = vectors.judge(vector);
             if (!verdict.equals(vector.deepCopy().retain(Vectors.VERDICT))) {
                 wrong.add(Vectors.text(vector, "name") + ": " + verdict);
@@ -55,6 +72,87 @@ class VectorsTest {
         assertThat(Vectors.cases("receipts"))
                 .map(vector -> vector.path("check").asText())
                 .containsAll(Stream.of(Check.values()).map(Check::id).toList());
+    }
+
+    @Test
+    void everyOutcomeOfARequestHasAVector() {
+        List<ObjectNode> cases = Vectors.cases("approvals");
+        assertThat(cases)
+                .map(vector -> vector.path("cause").asText())
+                .containsAll(Stream.of(ApprovalResult.Cause.values())
+                        .map(ApprovalResult.Cause::id)
+                        .toList());
+        assertThat(cases)
+                .map(vector -> vector.path("status").asText())
+                .contains("WAITING", "APPROVED", "REJECTED", "LAPSED", "EXPIRED", "CANCELLED");
+        assertThat(cases)
+                .map(vector -> vector.path("lapse").asText())
+                .contains("OPENER_KEY_STOLEN", "POLICY_AMENDED", "DEADLINE_PASSED", "LATER_ATTEMPT", "TOO_FEW_KEYS");
+    }
+
+    @Test
+    void versionsAreWellFormedAndHaveTheirHashesAsTheVectorsSay() {
+        for (JsonNode vector : Vectors.cases("versions")) {
+            Version version = Encoding.decode(Version.getDefaultInstance(), Vectors.bytes(vector, "version"));
+            if (vector.required("valid").asBoolean()) {
+                assertMember(vector, "hash", new PolicyVersion(version).pin());
+            } else {
+                assertThatIllegalArgumentException()
+                        .as(Vectors.text(vector, "name"))
+                        .isThrownBy(() -> new PolicyVersion(version));
+            }
+        }
+    }
+
+    @Test
+    void statementsHaveTheirTextsAndSignatures() {
+        for (JsonNode vector : Vectors.cases("statements")) {
+            if (!vector.required("valid").asBoolean()) {
+                assertThatIllegalArgumentException()
+                        .as(Vectors.text(vector, "name"))
+                        .isThrownBy(() -> statement(vector));
+                continue;
+            }
+            StatementText statement = statement(vector);
+            assertMember(vector, "statement", statement.text());
+            SignatureScheme scheme =
+                    SignatureSchemes.byId(Vectors.text(vector, "scheme")).orElseThrow();
+            VoteSignature signature = VoteSignature.parse(Vectors.text(vector, "signature"));
+            assertThat(signature.verifies(statement, scheme)).isTrue();
+            assertThat(signature.key())
+                    .isEqualTo(VoterKey.of(
+                            scheme.signer(Vectors.bytes(vector, "seed")).publicKey()));
+        }
+    }
+
+    private StatementText statement(JsonNode vector) {
+        ChainId chain = vectors.genesis(Vectors.text(vector, "genesis")).chain();
+        String action = Vectors.text(vector, "action");
+        if (action.equals("lift")) {
+            return PolicyStatements.lift(
+                    chain,
+                    Vectors.text(vector, "policy"),
+                    Vectors.text(vector, "member"),
+                    VoterKey.parse(Vectors.text(vector, "key")),
+                    vector.required("revocation").asLong());
+        }
+        Opening opening = Encoding.decode(Opening.getDefaultInstance(), Vectors.bytes(vector, "opening"));
+        Openings.check(opening);
+        if (vector.has("hash")) {
+            assertMember(vector, "hash", Bytes.of(Openings.hash(opening).toByteArray()));
+        }
+        if (action.equals("vote")) {
+            Vote vote = Encoding.decode(Vote.getDefaultInstance(), Vectors.bytes(vector, "vote"));
+            // The module checks the form of a vote only in a call, which needs some signature.
+            VoteSignature any = VoteSignature.sign(SignatureSchemes.ed25519().signer(new byte[32]), () -> "");
+            new ApprovalsModule()
+                    .check(StatementCalls.signed(
+                            StatementCalls.vote(opening.getId(), vote).build(), any));
+            return PolicyStatements.vote(chain, opening, vote);
+        }
+        return action.equals("opening")
+                ? PolicyStatements.opening(chain, opening)
+                : PolicyStatements.cancellation(chain, opening);
     }
 
     @Test

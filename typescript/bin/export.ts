@@ -1,10 +1,10 @@
-// Writes the votes that a policy counts as files that ssh-keygen -Y verify checks. Other votes are left out, because
-// ssh-keygen knows nothing of withdrawals and would call them good. The signers come from the policy.
+// Writes the statements of an attempt as files that ssh-keygen -Y verify checks. The signers come from the attempt's version.
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { signatureText, type Approver, type JudgedVote, type Policy } from "@quorate/client";
+import { Choice, signatureText, statementText, toHex, type Attempt, type Statement } from "@quorate/client";
+import type { Signed } from "@quorate/client/proto/approvals";
 import { NAMESPACE } from "#internal/approvals/signature";
-import { formatTime } from "#internal/approvals/statement";
+import { holdersOf } from "#internal/approvals/version";
 
 const ALLOWED_SIGNERS = "allowed_signers";
 
@@ -16,41 +16,40 @@ export function requireEmpty(directory: string): void {
 }
 
 /** Writes the files, and returns lines that tell the user how to check them. */
-export function exportVotes(directory: string, policy: Policy, votes: readonly JudgedVote[]): string[] {
-  const approvers = policy.groups.flat();
-  const counted = votes.filter(({ verdict }) => verdict === "counts");
-  const amount = counted.length === 1 ? "1 vote that counts" : `${counted.length} votes that count`;
-  const lines = [`wrote ${amount} to ${directory}. To check them without Quorate, read the statements and run there:`];
-  mkdirSync(directory, { recursive: true });
-  writeFileSync(join(directory, ALLOWED_SIGNERS), approvers.flatMap(allowedSigners).join(""));
-  for (const [i, vote] of counted.entries()) {
-    // The number keeps names apart that differ only in case or in the place of the slash.
-    const file = `${i + 1}-${vote.voter.replace("/", "-")}.txt`;
-    writeFileSync(join(directory, file), vote.statement);
-    writeFileSync(join(directory, `${file}.sig`), signatureText(vote.signature));
-    const approver = approvers.find(({ name }) => name === vote.voter)!;
-    lines.push(`  ${command(vote, approver, file)}`);
+export function exportStatements(directory: string, attempt: Attempt): string[] {
+  const { opening, votes } = attempt;
+  function write(file: string, signer: string, { signature }: Signed, statement: Statement): string {
+    writeFileSync(join(directory, file), statementText(statement));
+    writeFileSync(join(directory, `${file}.sig`), signatureText(signature!));
+    return signature!.kind.case === "ssh"
+      ? `  ssh-keygen -Y verify -f ${ALLOWED_SIGNERS} -n ${NAMESPACE} -I ${principal(signer)} -s ${file}.sig < ${file}`
+      : `  # ${file} has a post-quantum signature, which ssh-keygen cannot check`;
   }
-  return lines;
+
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(join(directory, ALLOWED_SIGNERS), allowedSigners(attempt));
+  const chainId = toHex(attempt.signed.chain);
+  return [
+    `wrote the opening and ${votes.length} ${votes.length === 1 ? "vote" : "votes"} to ${directory}. To check the signatures without Quorate, read the statements and run there:`,
+    write("opening.txt", opening.signer, attempt.signed, { action: "opening", chainId, opening }),
+    ...votes.map(({ vote, signed }, i) => {
+      // The number keeps apart the keys of one person, and names that differ only in case.
+      const file = `${i + 1}-${principal(vote.signer)}-${Choice[vote.choice].toLowerCase()}.txt`;
+      return write(file, vote.signer, signed, { action: "vote", chainId: toHex(signed.chain), opening, vote });
+    }),
+  ];
 }
 
-function command({ signature, voter, timeMillis }: JudgedVote, { keys }: Approver, file: string): string {
-  if (signature.kind.case !== "ssh") return `# ${file} has a post-quantum signature, which ssh-keygen cannot check`;
-  const hasPeriod = keys.some(({ validFrom, validUntil }) => validFrom !== undefined || validUntil !== undefined);
-  const time = hasPeriod ? ` -O verify-time=${sshTime(timeMillis)}` : "";
-  return `ssh-keygen -Y verify -f ${ALLOWED_SIGNERS} -n ${NAMESPACE} -I ${voter}${time} -s ${file}.sig < ${file}`;
+function allowedSigners({ versions }: Attempt): string {
+  const lines = holdersOf(versions[0]).flatMap(({ name, keys }) =>
+    keys
+      .filter(({ fingerprint }) => fingerprint.startsWith("SHA256:"))
+      .map(({ text }) => `${principal(name)} namespaces="${NAMESPACE}" ${text}\n`),
+  );
+  return [...new Set(lines)].join("");
 }
 
-/** For ssh-keygen the last second belongs to the period, and for a policy it does not. It reads no time up to 1970. */
-function allowedSigners({ name, keys }: Approver): string[] {
-  const sshKeys = keys.filter(({ key }) => key.fingerprint.startsWith("SHA256:"));
-  return sshKeys.map(({ key, validFrom = 0n, validUntil }) => {
-    const from = validFrom > 0n ? `,valid-after="${sshTime(validFrom)}"` : "";
-    const until = validUntil === undefined ? "" : `,valid-before="${sshTime(validUntil - 1000n)}"`;
-    return `${name} namespaces="${NAMESPACE}"${from}${until} ${key.text}\n`;
-  });
-}
-
-function sshTime(millis: bigint): string {
-  return formatTime(millis).replace(/[-:T]|\.\d+/g, "");
+/** A name may have characters that mean something to ssh-keygen, a shell or a file system. Different names stay different. */
+function principal(name: string): string {
+  return name.replace(/[^\w.@-]|^-/g, (character) => `%${character.charCodeAt(0).toString(16)}`);
 }

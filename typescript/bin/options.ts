@@ -1,19 +1,9 @@
 import { createHash } from "node:crypto";
-import { createReadStream } from "node:fs";
-import { basename } from "node:path";
+import { createReadStream, readdirSync, statSync } from "node:fs";
+import { basename, isAbsolute, join, normalize, sep } from "node:path";
 import { parseArgs } from "node:util";
-import {
-  fromHex,
-  parseGenesis,
-  parsePin,
-  parsePolicy,
-  type Expectation,
-  type Genesis,
-  type Pin,
-  type Policy,
-  type Subject,
-} from "@quorate/client";
-import { checkSubject } from "#internal/approvals/statement";
+import { fromHex, parseGenesis, parsePin, type ApprovalQuery, type Genesis, type Pin, type Subject } from "@quorate/client";
+import { checkSubject } from "#internal/approvals/opening";
 import { MIB } from "#internal/bytes";
 import { messageOf } from "#internal/errors";
 import { requireEmpty } from "./export.js";
@@ -23,26 +13,30 @@ export const HELP = `Verify a receipt offline against the genesis file, as quora
 Usage: node quorate-verify.mjs RECEIPT --chain GENESIS [OPTIONS]
 
 Exit status 0 if it is proven, 1 if not, 2 on a usage error. To check an approval,
-use --policy, --decision and the artifact's --file. The command then verifies the
+use --policy, --request and the artifact's --file. The command then verifies the
 approvers' own signatures and prints a row for each vote, and the status is 0 only
-if the policy is met.
+if the request is approved.
 
   --chain GENESIS             The chain's genesis file.
   --trusted HEIGHT:ID         A block that is known to be final: proofs must start from it.
-  --policy FILE               The approvers, their public keys, and how many must sign.
-  --decision TOPIC            With --policy: the decision's full topic.
-  --file FILE                 An artifact. May be repeated.
+  --policy PIN                The hash of any version of the policy.
+  --request NAME              With --policy: the name of the request.
+  --file FILE                 An artifact, named by its base name. May be repeated.
+  --path PATH                 An artifact, named by its relative path, or a directory,
+                              which stands for all files below it. May be repeated.
   --subject NAME=sha256:HEX   An artifact that is not a file here. May be repeated.
-  --expect VALUE              The expected result. Default: approve.
   --max-age TIME              Accept only a receipt that is at most this old, such as 10m.
-  --export DIR                Write the statements and signatures that count, and an
-                              allowed_signers file, to this new directory.
+  --at TIME                   For an audit: check the validity at this time, such as
+                              2027-03-01T00:00:00Z. Withdrawals and thefts always apply.
+  --accept-older-versions     Accept an approval under a version before the pin.
+  --export DIR                Write the statements, their signatures and an
+                              allowed_signers file to this new directory.
   --json                      Print JSON.
   -h, --help                  Print this help.
 
 Example:
-  node quorate-verify.mjs decision.receipt --chain genesis.json --policy policy.json \\
-      --decision acme/release-7 --file app.tar.gz`;
+  node quorate-verify.mjs approval.receipt --chain genesis.json --policy "$PIN" \\
+      --request release-7 --file app.tar.gz`;
 
 /** What the command line asks for, with the contents of the files that it names. */
 export interface Options {
@@ -50,12 +44,12 @@ export interface Options {
   receipt: Uint8Array;
   pin?: Pin;
   json: boolean;
-  approval?: { policy: Policy; expected: Expectation; exportDirectory?: string };
+  approval?: { query: ApprovalQuery; exportDirectory?: string };
 }
 
-const UNIT_MILLIS: Record<string, bigint> = { ms: 1n, s: 1000n, m: 60_000n, h: 3_600_000n };
-const REPEATABLE = ["file", "subject"];
-const NEED_POLICY = ["file", "subject", "expect", "max-age", "export"];
+const UNIT_MILLIS: Record<string, bigint> = { ms: 1n, s: 1000n, m: 60_000n, h: 3_600_000n, d: 86_400_000n };
+const REPEATABLE = ["file", "path", "subject"];
+const NEED_POLICY = [...REPEATABLE, "max-age", "at", "accept-older-versions", "export"];
 
 function parse(args: string[]) {
   const text = { type: "string" } as const;
@@ -68,10 +62,12 @@ function parse(args: string[]) {
       chain: text,
       trusted: text,
       policy: text,
-      decision: text,
+      request: text,
+      path: texts,
       file: texts,
       subject: texts,
-      expect: text,
+      at: text,
+      "accept-older-versions": { type: "boolean" },
       "max-age": text,
       export: text,
       json: { type: "boolean" },
@@ -88,37 +84,60 @@ function parse(args: string[]) {
 export async function readOptions(args: string[]): Promise<Options | undefined> {
   const given = parse(args);
   if (given.help) return undefined;
-  const { chain, trusted, policy: policyFile, decision: topic, positionals } = given;
+  const { chain, trusted, policy, request, positionals } = given;
   if (positionals.length !== 1 || chain === undefined)
     throw new Error("give one receipt file and --chain GENESIS: see --help");
-  if ((policyFile === undefined) !== (topic === undefined))
-    throw new Error("--policy and --decision must be used together");
-  if (policyFile === undefined && given.names.some((name) => NEED_POLICY.includes(name))) {
-    throw new Error("--file, --subject, --expect, --max-age and --export require --policy");
-  }
+  if ((policy === undefined) !== (request === undefined)) throw new Error("--policy and --request must be used together");
+  const needless = policy === undefined && given.names.find((name) => NEED_POLICY.includes(name));
+  if (needless) throw new Error(`--${needless} requires --policy`);
   const genesis = await explained(`--chain ${chain}`, async () => parseGenesis(await read(chain, 8 * MIB)));
   const pin = trusted === undefined ? undefined : await explained("--trusted", () => parsePin(trusted));
   const receipt = await explained(positionals[0]!, () => read(positionals[0]!, 10 * MIB));
   const options = { genesis, receipt, pin, json: given.json ?? false };
-  if (policyFile === undefined || topic === undefined) return options;
+  if (policy === undefined || request === undefined) return options;
 
-  const policy = await explained(`--policy ${policyFile}`, async () =>
-    parsePolicy(genesis, await read(policyFile, MIB)),
-  );
-  if (pin && policy.trusted && (pin.height !== policy.trusted.height || pin.id !== policy.trusted.id)) {
-    throw new Error("--trusted differs from the policy's trusted block: give only one of them");
-  }
+  if (!/^[0-9a-f]{64}$/i.test(policy)) throw new Error("--policy: expected a pin, which has 64 hexadecimal digits");
   if (given.export !== undefined) requireEmpty(given.export);
-  const subjects = [];
-  for (const file of given.file ?? []) subjects.push(await explained(`--file ${file}`, () => subjectOfFile(file)));
-  for (const text of given.subject ?? []) subjects.push(await explained(`--subject ${text}`, () => parseSubject(text)));
-  const expected = { topic, value: given.expect, subjects, maxAgeMillis: parseMaxAge(given["max-age"]) };
-  const start = pin ?? policy.trusted;
-  return {
-    ...options,
-    pin: start,
-    approval: { policy: { ...policy, trusted: start }, expected, exportDirectory: given.export },
+  const query = {
+    policy: policy.toLowerCase(),
+    request,
+    subjects: await readSubjects(given),
+    maxAgeMillis: parseMaxAge(given["max-age"]),
+    atMillis: parseTime(given.at),
+    acceptOlderVersions: given["accept-older-versions"],
   };
+  return { ...options, approval: { query, exportDirectory: given.export } };
+}
+
+async function readSubjects(given: { file?: string[]; path?: string[]; subject?: string[] }): Promise<Subject[]> {
+  const subjects = [];
+  for (const file of given.file ?? []) {
+    subjects.push(await explained(`--file ${file}`, () => subjectOfFile(basename(file), file)));
+  }
+  for (const path of given.path ?? []) {
+    for (const file of await explained(`--path ${path}`, () => filesAt(path))) {
+      subjects.push(await explained(`--path ${file}`, () => subjectOfFile(file.replaceAll(sep, "/"), file)));
+    }
+  }
+  for (const text of given.subject ?? []) subjects.push(await explained(`--subject ${text}`, () => parseSubject(text)));
+  return subjects;
+}
+
+function filesAt(path: string): string[] {
+  if (isAbsolute(path)) throw new Error("the path must be relative");
+  const files = statSync(path).isDirectory() ? filesBelow(path) : [normalize(path)];
+  if (files.length === 0) throw new Error("the directory has no files");
+  return files;
+}
+
+/** Anything that was left out would be used without having been approved. */
+function filesBelow(directory: string): string[] {
+  return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(directory, entry.name);
+    if (entry.isDirectory()) return filesBelow(path);
+    if (!entry.isFile()) throw new Error(`${path} is neither a regular file nor a directory: remove it`);
+    return path;
+  });
 }
 
 async function explained<T>(what: string, action: () => T | Promise<T>): Promise<T> {
@@ -140,10 +159,10 @@ async function read(file: string, maxBytes: number): Promise<Uint8Array> {
   return Buffer.concat(chunks);
 }
 
-async function subjectOfFile(file: string): Promise<Subject> {
+async function subjectOfFile(name: string, file: string): Promise<Subject> {
   const digest = createHash("sha256");
   for await (const chunk of createReadStream(file)) digest.update(chunk);
-  return checked({ name: basename(file), sha256: digest.digest() });
+  return checked({ name, sha256: digest.digest() });
 }
 
 function parseSubject(text: string): Subject {
@@ -159,7 +178,17 @@ function checked(subject: Subject): Subject {
 
 function parseMaxAge(text?: string): bigint | undefined {
   if (text === undefined) return undefined;
-  const [, number, unit] = /^(\d{1,9})(ms|s|m|h)$/.exec(text) ?? [];
-  if (!number || !unit) throw new Error("--max-age: expected a duration such as 250ms, 20s, 5m or 1h");
+  const [, number, unit] = /^(\d{1,9})(ms|s|m|h|d)$/.exec(text) ?? [];
+  if (!number || !unit) throw new Error("--max-age: expected a duration such as 250ms, 20s, 5m, 1h or 2d");
   return BigInt(number) * UNIT_MILLIS[unit]!;
+}
+
+function parseTime(text?: string): bigint | undefined {
+  if (text === undefined) return undefined;
+  const date = new Date(text);
+  // Date takes February 30 for a day in March.
+  if (date.toJSON() !== text.replace(/(:\d\d)Z$/, "$1.000Z")) {
+    throw new Error("--at: expected a time in UTC, such as 2027-03-01T00:00:00Z");
+  }
+  return BigInt(date.getTime());
 }

@@ -1,19 +1,11 @@
 #!/usr/bin/env node
 // The offline verifier. The build bundles it into dist/quorate-verify.mjs.
-import {
-  PolicyUnmetError,
-  ReceiptRefusedError,
-  requireApproval,
-  stringifyJson,
-  verifyAnyReceipt,
-  type Findings,
-  type JsonObject,
-} from "@quorate/client";
+import { ReceiptRefusedError, stringifyJson, verifyAnyReceipt, verifyRequest, type ApprovalResult, type JsonObject } from "@quorate/client";
 import { messageOf } from "#internal/errors";
-import { printable } from "#internal/quoted";
-import { exportVotes } from "./export.js";
+import { printable, quoted } from "#internal/quoted";
+import { exportStatements } from "./export.js";
 import { HELP, readOptions, type Options } from "./options.js";
-import { approvedBecause, asOf, blockJson, claimText, details, row, voteJson } from "./report.js";
+import { asOf, blockJson, claimText, details, row, votesJson } from "./report.js";
 
 interface Report {
   passed: boolean;
@@ -30,42 +22,49 @@ function checkReceipt({ genesis, receipt, pin }: Options): Report {
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
   const statement = `${claimText(claim)}, ${asOf(block)}`;
   const lines = [`proven: ${statement}`];
+  if (claim.kind === "entries") lines.push("note: this is no approval, since no vote was checked: use --policy and --request");
   if (claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.value) {
-    lines.push(
-      "note: this is no approval: the opener chose the rules, and no voter's signature was checked; use --policy",
-    );
+    lines.push("note: this is no approval: the opener chose the rules, and the votes are only the validators' word");
   }
   return { passed: true, lines: pin ? lines : [...lines, UNPINNED], json: { ...blockJson(block, !!pin), statement } };
 }
 
 function checkApproval(
-  { receipt, pin }: Options,
-  { policy, expected, exportDirectory }: Required<Options>["approval"],
+  { genesis, receipt, pin }: Options,
+  { query, exportDirectory }: Required<Options>["approval"],
 ): Report {
-  const { subjects = [], maxAgeMillis } = expected;
-  const report = (passed: boolean, verdict: string, findings: Findings, members: JsonObject = {}): Report => ({
-    passed,
+  const result = verifyRequest(genesis, receipt, query, pin);
+  const { approved, status, cause, reason, block } = result;
+  const judged = result.cause ? undefined : result;
+  const shown = result.cause ? result.shown : result;
+  return {
+    passed: approved,
     lines: [
-      verdict,
-      ...details(policy, subjects, findings),
-      row("receipt", asOf(findings.block)),
-      ...(passed && maxAgeMillis === undefined
+      headline(query.request, result),
+      ...(shown ? details(shown, query.subjects ?? []) : []),
+      row("receipt", asOf(block)),
+      ...(approved && query.maxAgeMillis === undefined
         ? ["note: the receipt cannot show a withdrawal after its block; limit its age with --max-age"]
         : []),
       ...(pin ? [] : [UNPINNED]),
     ],
-    json: { approved: passed, ...members, votes: findings.votes.map(voteJson), ...blockJson(findings.block, !!pin) },
-  });
-  try {
-    const approval = requireApproval(policy, receipt, expected);
-    const exported = exportDirectory === undefined ? [] : exportVotes(exportDirectory, policy, approval.votes);
-    return { ...report(true, `APPROVED: ${approvedBecause(policy, approval)}`, approval), exported };
-  } catch (error) {
-    if (!(error instanceof PolicyUnmetError)) throw error;
-    const { check, reason, pending, findings } = error;
-    const hint = check === "subject" && subjects.length === 0 ? ": name the artifact with --file or --subject" : "";
-    return report(false, `NOT APPROVED at check ${check}: ${reason}${hint}`, findings, { check, reason, pending });
-  }
+    json: {
+      approved,
+      status,
+      lapse: judged?.lapse,
+      missing: judged && [...judged.missing],
+      cause,
+      reason,
+      votes: shown ? votesJson(shown) : [],
+      ...blockJson(block, !!pin),
+    },
+    exported: shown && exportDirectory !== undefined ? exportStatements(exportDirectory, shown.attempt) : undefined,
+  };
+}
+
+function headline(request: string, { approved, status, cause, reason }: ApprovalResult): string {
+  if (cause) return `NOT APPROVED (${cause}): ${reason}`;
+  return approved ? `APPROVED: ${quoted(request)}: ${reason}` : `NOT APPROVED: ${quoted(request)} is ${status}: ${reason}`;
 }
 
 function check(options: Options): Report {
@@ -86,11 +85,11 @@ async function main(): Promise<number> {
     console.log(HELP);
     return 0;
   }
-  const { passed, lines, json, exported = [] } = check(options);
+  const { passed, lines, json, exported } = check(options);
   for (const line of options.json ? [stringifyJson(json)] : lines) console.log(printable(line));
-  for (const line of exported) (options.json ? console.error : console.log)(printable(line));
-  if (!passed && options.approval?.exportDirectory !== undefined) {
-    console.error("quorate-verify: nothing was exported, because the receipt is not approved");
+  for (const line of exported ?? []) (options.json ? console.error : console.log)(printable(line));
+  if (!exported && options.approval?.exportDirectory !== undefined) {
+    console.error("quorate-verify: nothing was exported, because the receipt shows no authentic attempt");
   }
   return passed ? 0 : 1;
 }

@@ -3,21 +3,21 @@
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import {
+  Choice,
   Client,
-  openRequest,
+  createSigner,
+  fromHex,
+  generateSeed,
   parseGenesis,
-  parsePolicy,
-  PolicyUnmetError,
-  relayStatement,
+  policyKey,
+  policyPin,
   requireApproval,
   signStatement,
-  signTransaction,
   subjectOf,
-  toHex,
-  type Operation,
+  verifyRequest,
   type Signer,
+  type Statement,
 } from "@quorate/client";
-import { register } from "./register.js";
 
 const [url = "http://127.0.0.1:9944", genesisFile] = process.argv.slice(2);
 const client = new Client(url);
@@ -30,51 +30,62 @@ const { chain } = await client.head().catch((error: Error) => {
 });
 const genesis = files.map((file) => parseGenesis(readFileSync(file))).find(({ chainId }) => chainId === chain);
 if (!genesis) throw new Error("the node runs another chain: pass its genesis file after the URL");
+const { chainId } = genesis;
 
-const send = async (signer: Signer, ...operations: Operation[]) => {
-  const transaction = await signTransaction(genesis, signer, { operations, expiryMillis: await client.expiry() });
-  let answer = await client.submit(transaction);
-  while (answer.status === "pending") answer = await client.submit(transaction);
-  if (answer.status !== "succeeded") throw new Error(answer.status === "failed" ? answer.message : answer.status);
-  return answer.height;
-};
+// Each reviewer and the pipeline have a key of their own. The chain knows these keys only from the policy.
+const newSigner = () => createSigner("ed25519", generateSeed("ed25519"));
+const reviewers = ["ann", "ben", "cleo"].map((name) => ({ name, signer: newSigner() }));
+const pipeline = { name: "pipeline", signer: newSigner() };
+const person = ({ name, signer }: { name: string; signer: Signer }) => ({ name, keys: [policyKey(signer.publicKey)] });
 
-// Each reviewer is an instance with a key of its own. Names are never reused, so each run has its own.
-const run = randomUUID().slice(0, 8);
-const reviewers = await Promise.all(["ann", "ben", "cleo"].map((name) => register(client, `${name}-${run}`)));
-
-const policyText = JSON.stringify({
-  chain: genesis.chainId,
-  groups: [reviewers.map(({ instanceId, signer }) => ({ name: instanceId, keys: [{ key: toHex(signer.publicKey) }] }))],
+// An operator publishes the policy once. Names are never reused, so each run has its own.
+const member = (await client.call("system.identity")).member as string;
+const version = {
+  chain: fromHex(chainId),
+  policy: `${member}/releases-${randomUUID().slice(0, 8)}`,
+  number: 1,
+  groups: [{ name: "reviewers", member, people: reviewers.map(person) }],
+  requesters: [{ person: person(pipeline), member }],
+  minGroups: 1,
   perGroup: 2,
-});
-const policy = parsePolicy(genesis, policyText);
+  amendmentGroups: 1,
+};
+await client.publishPolicy(version);
+const policy = policyPin(version);
+
+const send = async (signer: Signer, statement: Statement) =>
+  client.relay(statement, await signStatement(signer, statement));
 
 // The pipeline asks for the approval of an artifact.
-const pipeline = await register(client, `pipeline-${run}`, ["release-"]);
-const topic = `${pipeline.member}/release-${run}`;
+const request = "release-7";
 const artifact = subjectOf("app.tar.gz", "version 1.4.0");
-const request = { description: "Release 1.4.0", subjects: [artifact] };
-const fromHeight = await send(pipeline.signer, openRequest(policy, topic, request));
+const opening = {
+  id: { name: { policy: version.policy, name: request }, number: 1 },
+  version: fromHex(policy),
+  signer: pipeline.name,
+  deadline: (BigInt(Date.now()) / 1000n + 3600n) * 1000n,
+  description: "Release 1.4.0",
+  kind: { case: "request" as const, value: { subjects: [artifact] } },
+};
+const fromHeight = await send(pipeline.signer, { action: "opening", chainId, opening });
 
-for (const { instanceId, signer } of reviewers.slice(0, 2)) {
-  const statement = { chainId: genesis.chainId, topic, request, voter: instanceId, value: "approve" };
-  await send(signer, relayStatement(statement, await signStatement(signer, statement)));
+for (const { name, signer } of reviewers.slice(0, 2)) {
+  const vote = { signer: name, number: 1, choice: Choice.APPROVE };
+  await send(signer, { action: "vote", chainId, opening, vote });
 }
 
-for await (const { event } of client.subscribe({ topic: "decisions", decision: topic }, { fromHeight })) {
+const query = { policy, request, subjects: [artifact], maxAgeMillis: 600_000n };
+for await (const { event, height } of client.subscribe({ topic: "events", module: "approvals" }, { fromHeight })) {
   console.log(event.name);
-  if (event.name === "quorum.decision.made" || event.name === "quorum.decision.closed") break;
+  const receipt = await client.receipt({ policy, request }, { minHeight: height });
+  if (verifyRequest(genesis, receipt, query).status !== "WAITING") break;
 }
 
-const receipt = await client.receipt({ decision: topic }, { pin: policy.trusted });
+const receipt = await client.receipt({ policy, request });
 // From here on, no node is needed.
-const approval = requireApproval(policy, receipt, { topic, subjects: [artifact], maxAgeMillis: 600_000n });
-console.log(`approved: ${approval.topic} by ${approval.approvers.join(" and ")}`);
+const approval = requireApproval(genesis, receipt, query);
+console.log(`approved: ${request} by ${approval.approvers.join(" and ")}`);
 
-try {
-  requireApproval(policy, receipt, { topic, subjects: [subjectOf("app.tar.gz", "version 1.4.0 with a back door")] });
-} catch (error) {
-  if (!(error instanceof PolicyUnmetError)) throw error;
-  console.log(`another artifact is not approved: check ${error.check}`);
-}
+const backDoor = subjectOf("app.tar.gz", "version 1.4.0 with a back door");
+const { cause } = verifyRequest(genesis, receipt, { ...query, subjects: [backDoor] });
+console.log(`another artifact is not approved: ${cause}`);

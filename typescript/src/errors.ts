@@ -3,7 +3,7 @@ export class QuorateError extends Error {
   override name = "QuorateError";
 }
 
-/** A genesis file, pin, key, signature, statement or transaction is malformed. */
+/** A genesis file, pin, key, signature, version of a policy, statement or transaction is malformed. */
 export class FormatError extends QuorateError {
   override name = "FormatError";
 }
@@ -47,11 +47,6 @@ export class ReceiptRefusedError extends QuorateError {
   ) {
     super(`receipt refused at check ${check}: ${reason}`);
   }
-}
-
-/** The policy breaks a rule of approvals.md, Policies. */
-export class InvalidPolicyError extends QuorateError {
-  override name = "InvalidPolicyError";
 }
 
 export function wellFormed(condition: unknown, reason: string): asserts condition {

@@ -24,8 +24,6 @@ export interface Genesis {
   readonly name: string;
   /** In hex. */
   readonly chainId: string;
-  /** The id of the chain that was restarted as this one, in hex. */
-  readonly predecessor?: string;
   /** The signature schemes of votes. Transactions may also use Ed25519. */
   readonly schemes: readonly string[];
   /** The first validator set. */
@@ -83,6 +81,7 @@ const genesisFile = object({
   modules: withDefault(list(moduleEntry), [
     { name: "quorum", version: 1n },
     { name: "kv", version: 1n },
+    { name: "approvals", version: 1n },
   ]),
   restart: optional(object({ chain: hex, height: uint63, block: hex, stateRoot: hex })),
 });
@@ -116,7 +115,6 @@ export function parseGenesis(content: Content): Genesis {
     return {
       name: file.name,
       chainId: toHex(hash("quorate.genesis.v1", stringifyJson(canonical))),
-      predecessor: file.restart?.chain,
       schemes: file.scheme.split(","),
       validators: file.validators.map(({ consensusKey, stake }) => ({
         key: fromHex(consensusKey),

@@ -1,28 +1,22 @@
-export * from "./approvals/evaluate.js";
-export * from "./approvals/operations.js";
-export { parsePolicy, type Approver, type Policy } from "./approvals/policy.js";
-export { parseSignature, signatureText, signStatement, type VoterKey } from "./approvals/signature.js";
-export type { SignedBallot } from "./approvals/signed-decision.js";
-export {
-  requestHash,
-  statementText,
-  subjectOf,
-  type Request,
-  type Statement,
-  type Subject,
-} from "./approvals/statement.js";
-export type { JudgedVote, VoteVerdict } from "./approvals/votes.js";
+export { nextVoteNumber, type Attempt, type CastVote } from "./approvals/attempt.js";
+export { subjectOf, type Subject } from "./approvals/opening.js";
+export { parseSignature, policyKey, signatureText, type VoterKey } from "./approvals/signature.js";
+export { signStatement, statementOperation, statementText, type Statement } from "./approvals/statement.js";
+export { normalizeComment, normalizeDescription } from "./approvals/text.js";
+export type { Lapse, RequestStatus, Verdict } from "./approvals/verdict.js";
+export * from "./approvals/verify.js";
+export { policyPin, type KeyHolder, type PolicyVersion } from "./approvals/version.js";
 export { fromHex, toHex, type Content } from "./bytes.js";
 export type { Header, Validator } from "./consensus.js";
 export {
   FormatError,
-  InvalidPolicyError,
   QuorateError,
   ReceiptRefusedError,
   UnsupportedSchemeError,
   type ReceiptCheck,
 } from "./errors.js";
-export { QuorumKind, Status, Weighting, type VoteSignature } from "./gen/quorate/quorum_pb.js";
+export { Choice, type VoteSignature } from "./gen/quorate/approvals_pb.js";
+export { QuorumKind, Status, Weighting } from "./gen/quorate/quorum_pb.js";
 export { parseGenesis, type Genesis } from "./genesis.js";
 export { stringifyJson, type Json, type JsonObject } from "./json.js";
 export { addressOf, createSigner, generateSeed, type SchemeName, type Signer } from "./keys.js";

@@ -3,6 +3,7 @@ import { blake3 } from "@noble/hashes/blake3.js";
 import { requireBytes } from "./arguments.js";
 import { fromHex, join, sized, uint } from "./bytes.js";
 import { FormatError, messageOf, wellFormed } from "./errors.js";
+import { CallSchema as ApprovalsCall } from "./gen/quorate/approvals_pb.js";
 import { CallSchema as KvCall } from "./gen/quorate/kv_pb.js";
 import { CallSchema as MembersCall, Role } from "./gen/quorate/members_pb.js";
 import { CallSchema as QuorumCall } from "./gen/quorate/quorum_pb.js";
@@ -46,6 +47,9 @@ export const kv = callsOf("kv", KvCall);
 
 /** The operations of quorum.proto, such as `quorum.vote({ instanceId, decision, value })`. */
 export const quorum = callsOf("quorum", QuorumCall);
+
+/** The operations of approvals.proto, such as `approvals.publish(version)`. For statements, see `statementOperation`. */
+export const approvals = callsOf("approvals", ApprovalsCall);
 
 /** The operations of members.proto, which an operator key signs. */
 export const members = callsOf("members", MembersCall);

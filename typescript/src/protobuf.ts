@@ -8,7 +8,6 @@ import {
   type MessageInitShape,
   type MessageShape,
 } from "@bufbuild/protobuf";
-import { isReflectList, isReflectMessage, reflect } from "@bufbuild/protobuf/reflect";
 import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { requireBytes, requireText, requireType } from "./arguments.js";
 import { equal } from "./bytes.js";
@@ -140,16 +139,4 @@ function wireTypesOf(field: DescField): WireType[] {
   if (field.fieldKind === "map") return [WireType.LengthDelimited];
   const single = field.message ? WireType.LengthDelimited : (WIRE_TYPES.get(field.scalar) ?? WireType.Varint);
   return field.fieldKind === "list" ? [single, WireType.LengthDelimited] : [single];
-}
-
-/** Whether, at any depth, each `uint64` is below 2^63, each `uint32` is below 2^31, and each enum has a known value. */
-export function isInRange<D extends DescMessage>(schema: D, message: MessageShape<D>): boolean {
-  const fields = reflect(schema, message);
-  const fits = (field: DescField, value: unknown): boolean => {
-    if (isReflectList(value)) return [...value].every((item) => fits(field, item));
-    if (isReflectMessage(value)) return isInRange(value.desc, value.message);
-    if (field.enum) return field.enum.values.some(({ number }) => number === value);
-    return typeof value === "bigint" ? value < 2n ** 63n : typeof value !== "number" || value < 2 ** 31;
-  };
-  return schema.fields.every((field) => !fields.isSet(field) || fits(field, fields.get(field)));
 }

@@ -14,6 +14,7 @@ import { base64Encode } from "@bufbuild/protobuf/wire";
 import { BytesValueSchema, FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 import { fromHex } from "./bytes.js";
 import { wellFormed } from "./errors.js";
+import { SettingsSchema as ApprovalsSettings } from "./gen/quorate/approvals_pb.js";
 import { SchemaSchema } from "./gen/quorate/chain_pb.js";
 import { SettingsSchema as KvSettings } from "./gen/quorate/kv_pb.js";
 import { SettingsSchema as QuorumSettings } from "./gen/quorate/quorum_pb.js";
@@ -37,6 +38,10 @@ export function canonicalSettings(module: string, given?: Json, schemaHex?: stri
 
 function builtInDefaults(module: string): ReflectMessage {
   if (module === "kv") return reflect(KvSettings, create(KvSettings, { maxKeys: 1_000_000n, maxBytes: GIB }));
+  if (module === "approvals") {
+    const defaults = { maxBytes: GIB, maxWaiting: 32, retentionSeconds: 30n * 86_400n };
+    return reflect(ApprovalsSettings, create(ApprovalsSettings, defaults));
+  }
   wellFormed(module === "quorum", `the module ${module} is not built in, so it needs a jar`);
   const defaults = { maxOpenDecisions: 100_000n, maxBytes: GIB, retentionMillis: WEEK_MILLIS };
   return reflect(QuorumSettings, create(QuorumSettings, defaults));

@@ -11,7 +11,7 @@ import { isValidSignature, publicKeyOf, schemeNamed, signWith, type Signer } fro
 /** A well-formed OpenSSH public key. Its point need not be on the curve; no signature of such a key is valid. */
 export interface SshKey {
   readonly type: string;
-  /** The binary form, which `members.registerInstance` takes as `sshKey`. */
+  /** The binary form. */
   readonly bytes: Uint8Array;
   readonly point: Uint8Array;
   /** Only a security key has one. */

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 import { test } from "node:test";
 import * as quorate from "@quorate/client";
-import { kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
+import { Choice, kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
 import { InstanceSchema } from "@quorate/client/proto/members";
 import { register } from "../examples/register.js";
 import { env } from "./support.js";
@@ -150,43 +150,17 @@ test("an entry of a table is proven from a pin", async () => {
   assert.throws(() => verify({ ...pin, id: pin.parent }), quorate.ReceiptRefusedError);
 });
 
-function policyOf(...approvers: { instanceId: string; signer: Signer }[]) {
-  const groups = approvers.map(({ instanceId, signer }) => [
-    { name: instanceId, keys: [{ key: quorate.toHex(signer.publicKey) }] },
-  ]);
-  return quorate.parsePolicy(genesis, JSON.stringify({ chain: genesis.chainId, groups }));
-}
-
-const request = { description: "A release", subjects: [quorate.subjectOf("app.tar.gz", "version 1")] };
-
-/** Opens the request for one approver, and returns the statement that approves it. */
-async function open(approver: { instanceId: string; signer: Signer }) {
-  const [topic, policy] = [unique(), policyOf(approver)];
-  const { answer } = await send(sender, quorate.openRequest(policy, topic, request));
-  const statement = { chainId: genesis.chainId, topic, request, voter: approver.instanceId, value: "approve" };
-  const verify = async (other = policy) =>
-    quorate.requireApproval(other, await fetchReceipt({ decision: topic }), { topic, subjects: request.subjects });
-  return { topic, height: answer.height, statement, verify };
-}
-
-async function relay(signer: Signer, statement: quorate.Statement) {
-  const { answer } = await send(
-    sender,
-    quorate.relayStatement(statement, await quorate.signStatement(signer, statement)),
-  );
-  assert.equal(answer.status, "succeeded");
-}
-
-test("a decision is streamed, proven, and approved only under its approver's key", async () => {
-  const approver = await newInstance();
-  const { topic, height, statement, verify } = await open(approver);
-  await assert.rejects(verify(), { check: "result", pending: true });
+test("a decision is streamed and proven", async () => {
+  const { instanceId, signer } = await newInstance();
+  const topic = unique();
+  const electorate = { case: "listed" as const, value: { ids: [instanceId] } };
+  const { answer } = await send(sender, quorum.open({ decision: topic, electorate }));
 
   const filter = { topic: "decisions", decision: topic } as const;
   const seen: quorate.Notification[] = [];
-  for await (const notification of reader.subscribe(filter, { fromHeight: height, bufferSize: 1 })) {
+  for await (const notification of reader.subscribe(filter, { fromHeight: answer.height, bufferSize: 1 })) {
     seen.push(notification);
-    if (seen.length === 1) await relay(approver.signer, statement);
+    if (seen.length === 1) await send(signer, quorum.vote({ instanceId, decision: topic, value: "soup" }));
     if (seen.length === 3) break;
   }
   const names = seen.map(({ event }) => event.name);
@@ -197,39 +171,76 @@ test("a decision is streamed, proven, and approved only under its approver's key
   }
 
   const receipt = await fetchReceipt({ decision: topic });
-  const { decision } = quorate.verifyDecision(genesis, receipt, topic);
-  assert.equal(decision?.unapprovedResult, "approve");
-  assert.deepEqual(quorate.requestHash(decision.request!), quorate.requestHash(request));
+  assert.equal(quorate.verifyDecision(genesis, receipt, topic).decision?.unapprovedResult, "soup");
   assert.throws(() => quorate.verifyDecision(genesis, receipt, "other"), { check: "claim" });
-  assert.deepEqual((await verify()).approvers, [approver.instanceId]);
-  await assert.rejects(verify(policyOf({ ...approver, signer: sender })), { check: "signatures", pending: false });
 });
 
-for (const scheme of new Set(["ed25519", ...genesis.schemes] as SchemeName[])) {
-  test(`${scheme} signs a vote and its withdrawal`, async () => {
-    const approver = await newInstance(scheme);
-    const { statement, verify } = await open(approver);
-    await relay(approver.signer, { ...statement, comment: "rebuilt" });
-    assert.equal((await verify()).votes[0]?.comment, "rebuilt");
-    await relay(approver.signer, { ...statement, value: undefined });
-    await assert.rejects(verify(), { check: "signatures", pending: false });
-  });
+const { chainId } = genesis;
+const subjects = [quorate.subjectOf("app.tar.gz", "version 1")];
+
+function versionOf(policy: string, ann: Signer, pipeline: Signer) {
+  const person = (name: string, { publicKey }: Signer) => ({ name, keys: [quorate.policyKey(publicKey)] });
+  return {
+    chain: quorate.fromHex(chainId),
+    policy,
+    number: 1,
+    groups: [{ name: "reviewers", member, people: [person("ann", ann)] }],
+    requesters: [{ person: person("pipeline", pipeline), member }],
+    minGroups: 1,
+    perGroup: 1,
+    amendmentGroups: 1,
+  };
 }
 
-test("a node registers an SSH key, and relays the text of its signature", async () => {
-  const approver = { instanceId: unique(), signer: newSigner("ed25519") };
-  const { instanceId, signer } = approver;
-  await writer.call("system.register", { instanceId, sshKey: policyOf(approver).groups[0]![0]!.keys[0]!.key.text });
-  const { topic, statement, verify } = await open(approver);
-  const signature = quorate.signatureText(await quorate.signStatement(signer, statement));
-  await writer.call("system.quorum.relay_vote", { instanceId, decision: topic, value: "approve", signature });
-  // An empty transaction waits until the reader has the vote.
-  await send(sender);
-  assert.deepEqual((await verify()).approvers, [instanceId]);
-});
+function openingOf(version: ReturnType<typeof versionOf>, next?: ReturnType<typeof versionOf>) {
+  return {
+    id: { name: { policy: version.policy, name: "release", amendment: !!next }, number: 1 },
+    version: quorate.fromHex(quorate.policyPin(version)),
+    signer: "pipeline",
+    deadline: (BigInt(Date.now()) / 1000n + 3600n) * 1000n,
+    kind: next ? { case: "nextVersion" as const, value: next } : { case: "request" as const, value: { subjects } },
+  };
+}
 
-test("a request that was cancelled is not pending", async () => {
-  const { topic, verify } = await open(await newInstance());
-  await send(sender, quorum.cancel({ decision: topic }));
-  await assert.rejects(verify(), { check: "result", reason: "the request was cancelled", pending: false });
-});
+async function relay(signer: Signer, statement: quorate.Statement): Promise<void> {
+  await writer.relay(statement, await quorate.signStatement(signer, statement));
+}
+
+async function verifyRelease(policy: string) {
+  // An empty transaction waits until the reader has all that was relayed.
+  await send(sender);
+  const query = { policy, request: "release" };
+  const result = quorate.verifyRequest(genesis, await fetchReceipt(query), { ...query, subjects });
+  assert.ok(!result.cause, result.reason);
+  return result;
+}
+
+for (const scheme of new Set(["ed25519", ...genesis.schemes] as SchemeName[])) {
+  test(`${scheme} amends a policy, and opens, approves, withdraws and cancels under the new version`, async () => {
+    const [oldKey, newKey, pipeline] = [newSigner(scheme), newSigner(scheme), newSigner(scheme)];
+    const first = versionOf(unique(), oldKey, pipeline);
+    const pin = quorate.policyPin(first);
+    const second = { ...versionOf(first.policy, newKey, pipeline), number: 2, previous: quorate.fromHex(pin) };
+    const approval = { signer: "ann", number: 1, choice: Choice.APPROVE, comment: "rebuilt" };
+    await writer.publishPolicy(first);
+    const amendment = { chainId, opening: openingOf(first, second) };
+    await relay(pipeline, { ...amendment, action: "opening" });
+    for (const key of [oldKey, newKey]) await relay(key, { ...amendment, action: "vote", vote: approval });
+
+    const request = { chainId, opening: openingOf(second) };
+    await relay(pipeline, { ...request, action: "opening" });
+    assert.deepEqual((await verifyRelease(pin)).missing, ["ann"]);
+
+    const statement = { ...request, action: "vote", vote: approval } as const;
+    await send(sender, quorate.statementOperation(statement, await quorate.signStatement(newKey, statement)));
+    const { approved, attempt } = await verifyRelease(pin);
+    assert.deepEqual([approved, attempt.votes[0]?.vote.comment], [true, "rebuilt"]);
+
+    const withdrawal = { signer: "ann", number: quorate.nextVoteNumber(attempt, "ann"), choice: Choice.WITHDRAW };
+    await relay(newKey, { chainId, opening: attempt.opening, action: "vote", vote: withdrawal });
+    assert.deepEqual([withdrawal.number, (await verifyRelease(pin)).status], [2, "WAITING"]);
+
+    await relay(pipeline, { ...request, action: "cancellation" });
+    assert.equal((await verifyRelease(pin)).status, "CANCELLED");
+  });
+}

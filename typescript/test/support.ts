@@ -1,48 +1,34 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import {
-  fromHex,
-  InvalidPolicyError,
-  parseGenesis,
-  parsePin,
-  parsePolicy,
-  PolicyUnmetError,
-  ReceiptRefusedError,
-  requireApproval,
-  verifyAnyReceipt,
-  type Findings,
-  type Genesis,
-} from "@quorate/client";
+import { fromHex, parseGenesis, parsePin, ReceiptRefusedError, verifyAnyReceipt, verifyRequest, type ApprovalQuery, type Genesis } from "@quorate/client";
 
 interface Verdict {
   verdict: string;
   check?: string;
   block?: string;
-  pending?: boolean;
-  votes?: string[];
+  cause?: string;
+  attempt?: number;
+  status?: string;
+  lapse?: string;
+  missing?: readonly string[];
 }
 
-/** A case of receipts.json or policies.json. */
+/** A case of receipts.json or approvals.json. */
 export interface Case extends Verdict {
   name: string;
   genesis: string;
   receiptHex?: string;
   pin?: string;
   policy?: string;
-  topic?: string;
-  value?: string;
-  subjects?: HexSubject[];
+  request?: string;
+  subjects?: { name: string; sha256: string }[];
   nowMillis?: number;
   maxAgeMillis?: number;
+  atMillis?: number;
+  acceptOlderVersions?: boolean;
 }
 
-export interface HexSubject {
-  name: string;
-  sha256: string;
-}
-
-export const subjectsOf = (given: HexSubject[]) => given.map(({ name, sha256 }) => ({ name, sha256: fromHex(sha256) }));
-export const optionalBigInt = (given?: number) => (given === undefined ? undefined : BigInt(given));
+const optionalBigInt = (given?: number) => (given === undefined ? undefined : BigInt(given));
 
 /** npm runs scripts in the package's directory. */
 export const VECTORS = "../docs/spec/vectors";
@@ -52,9 +38,25 @@ export function env(name: string): string {
 }
 
 export function vectors<T>(file: string): T[] {
-  const cases: T[] = JSON.parse(readFileSync(`${VECTORS}/${file}`, "utf8"));
+  const cases: (T & Abbreviated)[] = JSON.parse(readFileSync(`${VECTORS}/${file}`, "utf8"));
   assert.notEqual(cases.length, 0);
+  expandReceipts(cases);
   return cases;
+}
+
+type Abbreviated = { receipt?: string; receiptHex?: string };
+
+/** A `receipt` repeats bytes of those before it. */
+function expandReceipts(cases: Abbreviated[]): void {
+  const bytes: string[] = [];
+  for (const given of cases.filter(({ receipt }) => receipt)) {
+    const start = bytes.length;
+    for (const word of given.receipt!.split(" ")) {
+      const [offset, length] = word.split("+").map(Number);
+      bytes.push(...(length === undefined ? word.match(/../g)! : bytes.slice(offset, offset! + length)));
+    }
+    given.receiptHex = bytes.slice(start).join("");
+  }
 }
 
 export function genesisNamed(name: string): Genesis {
@@ -65,36 +67,36 @@ export function receiptOf(given: Case) {
   return fromHex(given.receiptHex!);
 }
 
-export function summary({ verdict, check, block, pending, votes }: Verdict): string {
-  return [verdict, check, block, pending && "pending", votes?.join()].filter(Boolean).join(" ");
+export function queryOf(given: Case): ApprovalQuery {
+  return {
+    policy: given.policy!,
+    request: given.request!,
+    subjects: given.subjects!.map(({ name, sha256 }) => ({ name, sha256: fromHex(sha256) })),
+    nowMillis: BigInt(given.nowMillis!),
+    maxAgeMillis: optionalBigInt(given.maxAgeMillis),
+    atMillis: optionalBigInt(given.atMillis),
+    acceptOlderVersions: given.acceptOlderVersions,
+  };
 }
 
-function verdictsOf({ votes }: Findings): string[] {
-  return votes.map(({ verdict }) => verdict);
+export function summary({ verdict, check, block, cause, attempt, status, lapse, missing }: Verdict): string {
+  return [verdict, check, block, cause, attempt, status, lapse, missing?.join()].filter(Boolean).join(" ");
 }
 
 export function judge(given: Case): Verdict {
-  const genesis = genesisNamed(given.genesis);
+  const [genesis, pin] = [genesisNamed(given.genesis), given.pin ? parsePin(given.pin) : undefined];
   try {
-    if (given.policy !== undefined) {
-      const policy = parsePolicy(genesis, given.policy);
-      const approval = requireApproval(policy, receiptOf(given), {
-        topic: given.topic!,
-        value: given.value!,
-        subjects: subjectsOf(given.subjects!),
-        nowMillis: BigInt(given.nowMillis!),
-        maxAgeMillis: optionalBigInt(given.maxAgeMillis),
-      });
-      return { verdict: "approved", votes: verdictsOf(approval) };
+    if (given.policy === undefined) {
+      const { block } = verifyAnyReceipt(genesis, receiptOf(given), pin);
+      return { verdict: "proven", block: `${block.height}:${block.id}` };
     }
-    const { block } = verifyAnyReceipt(genesis, receiptOf(given), given.pin ? parsePin(given.pin) : undefined);
-    return { verdict: "proven", block: `${block.height}:${block.id}` };
+    const result = verifyRequest(genesis, receiptOf(given), queryOf(given), pin);
+    const verdict = result.approved ? "approved" : "unapproved";
+    if (result.cause) return { verdict, cause: result.cause };
+    const { attempt, status, lapse, missing } = result;
+    return { verdict, attempt: attempt.opening.id?.number, status, lapse, missing };
   } catch (error) {
     if (error instanceof ReceiptRefusedError) return { verdict: "refused", check: error.check };
-    if (error instanceof PolicyUnmetError) {
-      return { verdict: "unmet", check: error.check, pending: error.pending, votes: verdictsOf(error.findings) };
-    }
-    if (error instanceof InvalidPolicyError) return { verdict: "invalid-policy" };
     throw error;
   }
 }

@@ -1,13 +1,14 @@
-// approvals.md, Keys and Signatures.
+// approvals.md, Keys and signatures.
 import { create } from "@bufbuild/protobuf";
-import { requireText } from "../arguments.js";
-import { fromHex, join, toHex, viewOf } from "../bytes.js";
+import { requireBytes, requireText } from "../arguments.js";
+import { join, toHex, viewOf } from "../bytes.js";
 import { FormatError, messageOf, wellFormed } from "../errors.js";
-import { VoteSignatureSchema, type VoteSignature } from "../gen/quorate/quorum_pb.js";
+import { KeySchema, VoteSignatureSchema, type Key, type VoteSignature } from "../gen/quorate/approvals_pb.js";
 import { addressOf, isValidSignature, publicKeyOf, signWith, type Scheme, type Signer } from "../keys.js";
 import { decodeCanonical, encode, requireFieldTypes } from "../protobuf.js";
 import {
   armor,
+  decodeSshKey,
   decodeSshSignature,
   parseSshKey,
   signAsSsh,
@@ -17,7 +18,6 @@ import {
   unarmor,
   type SshKey,
 } from "../ssh.js";
-import { statementText, type Statement } from "./statement.js";
 
 /** A public key that signs statements. */
 export interface VoterKey {
@@ -40,23 +40,31 @@ function ofSsh(key: SshKey): VoterKey {
   return { text: sshKeyLine(key), fingerprint: sshFingerprint(key), material: toHex(key.point) };
 }
 
-/** One of our own keys, or its address. */
-function ofOwn(key: Uint8Array): VoterKey {
-  if (key.length === 32) return ofSsh(sshKeyOf(key));
-  const problem = "a key is the line of an SSH public key, or a Quorate key or its address in hex";
-  wellFormed(key.length >= ADDRESS_BYTES && key.length <= MAX_BYTES, problem);
-  const address = addressOf(key);
-  wellFormed(viewOf(address).getInt16(0) > ADDRESS_BYTES, problem);
+function ofAddress(address: Uint8Array): VoterKey {
+  const isAddress = address.length === ADDRESS_BYTES && viewOf(address).getInt16(0) > ADDRESS_BYTES;
+  wellFormed(isAddress, "the address of a post-quantum key is malformed");
   const text = toHex(address);
   return { text, fingerprint: text, material: text };
 }
 
-export function parseVoterKey(text: string): VoterKey {
-  return text.length % 2 === 0 && /^[0-9a-f]+$/i.test(text) ? ofOwn(fromHex(text)) : ofSsh(parseSshKey(text));
+export function decodeKey({ kind }: Key): VoterKey {
+  wellFormed(kind.case, "a key is missing");
+  return kind.case === "ssh" ? ofSsh(decodeSshKey(kind.value)) : ofAddress(kind.value);
+}
+
+/**
+ * A key as a version lists it, from the line of an SSH public key or from the public key of a `Signer`.
+ * @throws {@link FormatError} if the line is malformed
+ */
+export function policyKey(key: string | Uint8Array): Key {
+  if (typeof key === "string") return create(KeySchema, { kind: { case: "ssh", value: parseSshKey(key).bytes } });
+  requireBytes("the key", key);
+  if (key.length === 32) return create(KeySchema, { kind: { case: "ssh", value: sshKeyOf(key).bytes } });
+  return create(KeySchema, { kind: { case: "postQuantum", value: addressOf(key) } });
 }
 
 /** Checks the form of a signature, and returns its key and the means to verify it with the schemes of genesis. */
-export function readSignature({ kind }: VoteSignature): {
+export function readSignature({ kind }: VoteSignature = create(VoteSignatureSchema)): {
   key: VoterKey;
   verifies(text: string, schemes: Scheme[]): boolean;
 } {
@@ -70,17 +78,12 @@ export function readSignature({ kind }: VoteSignature): {
     return { key: ofSsh(ssh.key), verifies: (text) => ssh.verifies(NAMESPACE, text) };
   }
   const { key, signature } = kind.value;
-  wellFormed(key.length > ADDRESS_BYTES, "the signature is malformed: its key is too short to be post-quantum");
+  wellFormed(key.length > ADDRESS_BYTES && key.length <= MAX_BYTES, `a post-quantum key has 35 to ${MAX_BYTES} bytes`);
   wellFormed(signature.length >= 1 && signature.length <= MAX_BYTES, `a signature has 1 to ${MAX_BYTES} bytes`);
-  return { key: ofOwn(key), verifies: (text, schemes) => isValidSignature(schemes, key, join(TAG, text), signature) };
+  return { key: ofAddress(addressOf(key)), verifies: (text, schemes) => isValidSignature(schemes, key, join(TAG, text), signature) };
 }
 
-/**
- * Signs a vote or a withdrawal. An Ed25519 key signs as `ssh-keygen` would.
- * @throws {@link FormatError} if a part of the statement is malformed
- */
-export async function signStatement(signer: Signer, statement: Statement): Promise<VoteSignature> {
-  const text = statementText(statement);
+export async function signText(signer: Signer, text: string): Promise<VoteSignature> {
   if (signer.scheme === "ed25519") return sshSignature(await signAsSsh(signer, NAMESPACE, text));
   const value = { key: publicKeyOf(signer), signature: await signWith(signer, join(TAG, text)) };
   return create(VoteSignatureSchema, { kind: { case: "postQuantum", value } });
@@ -90,7 +93,7 @@ function sshSignature(value: Uint8Array): VoteSignature {
   return create(VoteSignatureSchema, { kind: { case: "ssh", value } });
 }
 
-/** The text form, which the RPC methods `system.quorum.relay_vote` and `system.quorum.relay_withdrawal` take. */
+/** The text form, which the RPC method `approvals.relay` takes. */
 export function signatureText(signature: VoteSignature): string {
   requireFieldTypes(VoteSignatureSchema, signature);
   const { kind } = signature;

@@ -11,7 +11,6 @@ import { listRoot, stateRoot } from "./merkle.js";
 
 const TABLES = new Map([
   ["decision", "quorum/decisions"],
-  ["request", "quorum/requests"],
   ["electors", "quorum/electorates"],
   ["ballot", "quorum/ballots"],
   ["key", "kv/values"],
@@ -28,6 +27,8 @@ export function checkClaim(claim: Claim, header: Header): void {
     const { result, index, siblings } = claim.proof;
     const root = listRoot(result, index, header.transactionCount, siblings);
     check("proof", root === header.resultsRoot, "the result is not in the block");
+  } else if (claim.kind === "entries") {
+    for (const entry of claim.entries) prove(entry, header);
   } else {
     proveWithParts(claim.entry, header);
     if (claim.kind === "unexecuted") proveGaps(claim);
@@ -61,12 +62,10 @@ function references({ kind, name, value }: EntryClaim): { kind: string; name: st
   const found = [];
   const decision = kind === "decision" && tryDecode(DecisionSchema, value);
   if (decision && !decision.pruned) {
-    if (decision.requestHash) found.push({ kind: "request", name: `${decision.number}` });
     if (decision.rules?.electorateHash) found.push({ kind: "electors", name: `${decision.number}` });
     if (decision.lastVoter) found.push({ kind: "ballot", name: `${decision.number}/${decision.lastVoter}` });
   }
   const ballot = kind === "ballot" ? tryDecode(BallotSchema, value) : undefined;
-  if (ballot?.signed) found.push({ kind: "members/keys", name: toHex(ballot.key) });
   if (ballot?.previousVoter) found.push({ kind: "ballot", name: `${name.split("/")[0]}/${ballot.previousVoter}` });
   return found;
 }

@@ -3,14 +3,12 @@ import {
   DecisionSchema,
   ElectorateSchema,
   QuorumKind,
-  RequestSchema,
   Status,
   type Ballot,
   type Decision,
   type Decision_Count,
   type Decision_Rules,
   type Elector,
-  type Request,
 } from "../gen/quorate/quorum_pb.js";
 import type { EntryClaim } from "../gen/quorate/wire_pb.js";
 import { tryDecode } from "../protobuf.js";
@@ -22,8 +20,6 @@ export interface DecisionFacts {
   status: Status;
   /** The winning value, if it is decided. No policy has checked who voted. */
   unapprovedResult?: string;
-  /** Of a signed decision that is not pruned. Build your statement from it. */
-  request?: Request;
   /** Empty if the electorate is open or the decision is pruned. */
   electors: Elector[];
   /** Oldest first. Empty if the decision is pruned. */
@@ -39,12 +35,7 @@ export function readDecision(entry: EntryClaim, timeMillis: bigint): DecisionFac
   if (!record || !electors.every((elector) => !!elector) || !ballots.every((ballot) => !!ballot)) return undefined;
   const status = statusAt(record, timeMillis);
   const unapprovedResult = status === Status.DECIDED ? record.count?.leadingValue : undefined;
-  const request = tryDecode(RequestSchema, parts("request")[0]?.value);
-  return { record, status, unapprovedResult, request, electors, ballots: ballots.reverse() };
-}
-
-export function isClosed(status: Status): boolean {
-  return [Status.DECIDED, Status.NO_CONSENSUS, Status.EXPIRED, Status.CANCELLED].includes(status);
+  return { record, status, unapprovedResult, electors, ballots: ballots.reverse() };
 }
 
 /** receipts.md, The status of a decision. */

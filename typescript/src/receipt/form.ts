@@ -23,6 +23,7 @@ export interface Step extends Checkpoint {
 /** What a receipt states, with the proof. */
 export type Claim =
   | { kind: "entry"; entry: wire.EntryClaim }
+  | { kind: "entries"; entries: wire.EntryClaim[] }
   | { kind: "executed"; result: TransactionResult; proof: wire.ExecutionClaim }
   | { kind: "unexecuted"; id: Uint8Array; expiryMillis: bigint; entry: wire.EntryClaim; gaps: StateProof[] };
 
@@ -60,7 +61,8 @@ function decodeReceipt(bytes: Uint8Array): Receipt {
   within("the size", bytes.length, 1, 10 * MIB);
   const receipt = decodeCanonical(wire.ReceiptSchema, bytes);
   const claim = readClaim(receipt.claim);
-  if (claim.kind !== "entry" || claim.entry.parts.length === 0) within("the size", bytes.length, 1, 4 * MIB);
+  const hasSeveralEntries = claim.kind === "entries" || (claim.kind === "entry" && claim.entry.parts.length > 0);
+  if (!hasSeveralEntries) within("the size", bytes.length, 1, 4 * MIB);
   within("the number of steps", receipt.steps.length, 1, 1024);
   within("the length of the descent", receipt.descent.length, 0, 1024);
   checkHashes([receipt.seal]);
@@ -116,6 +118,13 @@ function readClaim(claim: wire.Receipt["claim"]): Claim {
     case "entry":
       checkEntry(claim.value);
       return { kind: "entry", entry: claim.value };
+    case "entries":
+      within("the number of entries", claim.value.entries.length, 1, 8192);
+      for (const entry of claim.value.entries) {
+        wellFormed(entry.parts.length === 0, "one of several entries has parts");
+        checkEntry(entry);
+      }
+      return { kind: "entries", entries: claim.value.entries };
     case "execution":
       within("the index", claim.value.index, 0, 2 ** 31 - 1);
       within("the number of siblings", claim.value.siblings.length, 0, 31);

@@ -1,12 +1,18 @@
+import { create, type MessageInitShape } from "@bufbuild/protobuf";
+import { signatureText } from "../approvals/signature.js";
+import { callOf, type Statement } from "../approvals/statement.js";
 import { requireBytes } from "../arguments.js";
 import { toHex } from "../bytes.js";
 import { decodeHeader, type Header } from "../consensus.js";
+import { CallSchema, VersionSchema, type VoteSignature } from "../gen/quorate/approvals_pb.js";
 import type { JsonObject } from "../json.js";
+import { requireFieldTypes } from "../protobuf.js";
 import type { Pin } from "../receipt/verify.js";
-import { anyObject, bytes, map, openObject } from "../shape.js";
+import { anyObject, bytes, map, openObject, uint63 } from "../shape.js";
 import type { SignedTransaction } from "../transaction.js";
 import { TransportError } from "./errors.js";
 import { withFailover } from "./failover.js";
+import { messageJson } from "./message-json.js";
 import { Nodes, type NodeAddress } from "./nodes.js";
 import { submission, type Submission } from "./submission.js";
 import { Subscription, type Filter, type Notification, type SubscribeOptions } from "./subscription.js";
@@ -41,12 +47,13 @@ export interface ReceiptOptions extends CallOptions {
   consistency?: "bounded" | "stale" | "linearizable";
 }
 
-/** What a receipt is to prove. With `expiryMillis`, it can prove that a transaction never executed. */
-export type About = { decision: string } | { key: string; table?: string } | { tx: string; expiryMillis?: bigint };
+/** What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed. */
+export type About = { policy: string; request: string } | { decision: string } | { key: string; table?: string } | { tx: string; expiryMillis?: bigint };
 
 const DEFAULT_WAIT_MILLIS = 30_000;
 const MAX_CLOCK_LEAD_MILLIS = 60_000n;
 
+const heightOfEffect = map(openObject({ height: uint63 }), ({ height }) => height);
 const head = map(openObject({ header: map(bytes, decodeHeader) }), ({ header }) => header);
 
 /** The time from which a lifetime counts. A node that is far ahead counts as failed, so that the next one is asked. */
@@ -98,6 +105,22 @@ export class Client {
   wait({ id, expiryMillis }: Omit<SignedTransaction, "bytes">, options: WaitOptions = {}): Promise<Submission> {
     const { waitMillis = DEFAULT_WAIT_MILLIS, signal } = options;
     return this.#status("tx.wait", { id, expiryMillis, timeoutMillis: waitMillis }, { waitMillis, signal });
+  }
+
+  /** Has a node publish the first version of a policy of its member, which needs the scope `admin`. Returns the height. */
+  async publishPolicy(version: MessageInitShape<typeof VersionSchema>, { signal }: CallOptions = {}): Promise<bigint> {
+    requireFieldTypes(VersionSchema, version);
+    const call = messageJson(CallSchema, create(CallSchema, { kind: { case: "publish", value: version } }));
+    return withFailover(this.#nodes, { method: "approvals.send", params: { call }, result: heightOfEffect, signal });
+  }
+
+  /**
+   * Has a node send a signed statement at the cost of its member, and returns the height of a block that has its effect.
+   * The chain accepts a statement at most once, so a repetition does no harm, although the node may refuse it.
+   */
+  async relay(statement: Statement, signature: VoteSignature, { signal }: CallOptions = {}): Promise<bigint> {
+    const params = { call: messageJson(CallSchema, callOf(statement)), signature: signatureText(signature) };
+    return withFailover(this.#nodes, { method: "approvals.relay", params, result: heightOfEffect, signal });
   }
 
   /** Fetches an unverified receipt, as the content of a receipt file. */

@@ -18,6 +18,11 @@ export interface Call<T> {
 
 /** Besides those that begin with `chain.` or `consensus.`. A method that is not known here is never repeated. */
 const READS = new Set([
+  "approvals.get",
+  "approvals.list",
+  "approvals.policy",
+  "approvals.statement",
+  "approvals.waiting",
   "kv.get",
   "kv.prove",
   "member.get",
@@ -33,7 +38,6 @@ const READS = new Set([
   "system.identity",
   "system.instances",
   "system.quorum.list",
-  "system.quorum.statement",
   "tx.get",
   "tx.wait",
 ]);

@@ -1,16 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as quorate from "@quorate/client";
-import { genesisNamed, receiptOf, vectors, type Case } from "../support.js";
+import { genesisNamed, queryOf, receiptOf, vectors, type Case } from "../support.js";
 
-const approved = vectors<Case>("policies.json").find(({ verdict }) => verdict === "approved")!;
-const [genesis, receipt, topic] = [genesisNamed(approved.genesis), receiptOf(approved), approved.topic!];
-const policy = quorate.parsePolicy(genesis, approved.policy!);
+const approved = vectors<Case>("approvals.json").find(({ verdict }) => verdict === "approved")!;
+const [genesis, receipt, query] = [genesisNamed(approved.genesis), receiptOf(approved), queryOf(approved)];
+const topic = "acme/lunch";
 const signer = quorate.createSigner("ed25519", new Uint8Array(32));
 const client = new quorate.Client("http://127.0.0.1:1");
 const content = { operations: [], expiryMillis: 1n };
-const statement = { chainId: genesis.chainId, topic, request: {}, voter: "acme/ann", value: "approve" };
+const { opening } = quorate.requireApproval(genesis, receipt, query).attempt;
+const statement = { action: "opening", chainId: genesis.chainId, opening } as const;
 const requestOf = (sha256: Uint8Array) => ({ subjects: [{ name: "app", sha256 }] });
+const statementOf = (sha256: Uint8Array): quorate.Statement => ({ ...statement, opening: { kind: { case: "request", value: requestOf(sha256) } } });
 const postQuantum = { ...signer, scheme: "ml-dsa-65" } as const;
 
 /** Each place where a caller passes bytes. */
@@ -24,7 +26,7 @@ const places: Record<string, (bytes: Uint8Array) => unknown> = {
     quorate.proveInstanceKey({ ...signer, sign: () => bytes }, "acme", signer.publicKey),
   ballotCommitment: (nonce) => quorate.ballotCommitment(genesis, { decision: "d", instanceId: "i", value: "v", nonce }),
   "kv.put": (value) => quorate.kv.put({ key: "a", value }),
-  "members.registerInstance": (sshKey) => quorate.members.registerInstance({ name: "ann", sshKey }),
+  "members.registerInstance": (key) => quorate.members.registerInstance({ name: "ann", key }),
   "signTransaction, salt": (salt) => quorate.signTransaction(genesis, signer, { ...content, salt }),
   "signTransaction, operation": (call) =>
     quorate.signTransaction(genesis, signer, { ...content, operations: [{ module: "kv", call }] }),
@@ -35,13 +37,14 @@ const places: Record<string, (bytes: Uint8Array) => unknown> = {
   "signStatement, post-quantum key": (publicKey) => quorate.signStatement({ ...postQuantum, publicKey }, statement),
   "signStatement, post-quantum signature": (bytes) =>
     quorate.signStatement({ ...postQuantum, sign: () => bytes }, statement),
-  relayStatement: (value) => quorate.relayStatement(statement, { kind: { case: "ssh", value } } as never),
+  statementOperation: (value) => quorate.statementOperation(statement, { kind: { case: "ssh", value } } as never),
   signatureText: (value) => quorate.signatureText({ kind: { case: "ssh", value } } as never),
-  requestHash: (digest) => quorate.requestHash(requestOf(digest)),
-  statementText: (digest) => quorate.statementText({ ...statement, request: requestOf(digest) }),
-  openRequest: (digest) => quorate.openRequest(policy, topic, requestOf(digest)),
-  "requireApproval, subject": (digest) => quorate.requireApproval(policy, receipt, { topic, ...requestOf(digest) }),
-  "requireApproval, receipt": (bytes) => quorate.requireApproval(policy, bytes, { topic }),
+  statementText: (digest) => quorate.statementText(statementOf(digest)),
+  policyPin: (chain) => quorate.policyPin({ chain }),
+  "Client.publishPolicy": (chain) => client.publishPolicy({ chain }),
+  "Client.relay": (value) => client.relay(statement, { kind: { case: "ssh", value } } as never),
+  "requireApproval, subject": (digest) => quorate.requireApproval(genesis, receipt, { ...query, ...requestOf(digest) }),
+  "requireApproval, receipt": (bytes) => quorate.requireApproval(genesis, bytes, query),
   "verifyKey, receipt": (bytes) => quorate.verifyKey(genesis, bytes, "a"),
   "verifyAnyReceipt, genesis": (key) =>
     quorate.verifyAnyReceipt({ ...genesis, validators: genesis.validators.map((each) => ({ ...each, key })) }, receipt),
@@ -61,7 +64,7 @@ for (const [name, pass] of Object.entries(places)) {
 }
 
 test("an argument of another wrong type is no verdict on a genuine receipt", async () => {
-  const { height, id } = quorate.verifyAnyReceipt(genesis, receipt, policy.trusted).block;
+  const { height, id } = quorate.verifyAnyReceipt(genesis, receipt).block;
   const bytes = quorate.fromHex(id) as never;
   const mistakes = [
     () => quorate.verifyDecision(genesis, receipt, topic, { height, id: bytes }),
@@ -72,8 +75,10 @@ test("an argument of another wrong type is no verdict on a genuine receipt", asy
     () => quorate.verifyKey(genesis, receipt, bytes),
     () => quorate.verifyTransaction(genesis, receipt, { id: bytes }),
     () => quorate.verifyTransaction(genesis, receipt, { id, expiryMillis: 1 as never }),
-    () => quorate.requireApproval(policy, receipt, { topic: bytes }),
-    () => quorate.parsePolicy({} as never, approved.policy!),
+    () => quorate.requireApproval(genesis, receipt, { ...query, policy: bytes }),
+    () => quorate.requireApproval(genesis, receipt, { ...query, request: bytes }),
+    () => quorate.requireApproval(genesis, receipt, { ...query, maxAgeMillis: 1 as never }),
+    () => quorate.requireApproval(genesis, receipt, { ...query, acceptOlderVersions: "false" as never }),
     () => quorate.kv.put({ key: bytes }),
     () => client.call("system.register", { publicKey: bytes }),
     () => client.receipt({ tx: bytes }),

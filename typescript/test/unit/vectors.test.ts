@@ -10,7 +10,7 @@ import {
   fromHex,
   parseSignature,
   parseSshKey,
-  requestHash,
+  policyPin,
   signatureText,
   signStatement,
   signTransaction,
@@ -19,9 +19,12 @@ import {
   UnsupportedSchemeError,
   type Genesis,
   type SchemeName,
+  type Statement,
 } from "@quorate/client";
+import { OpeningSchema, VersionSchema, VoteSchema } from "@quorate/client/proto/approvals";
 import { OperationSchema } from "@quorate/client/proto/chain";
 import { TransactionBodySchema, TransactionSchema } from "@quorate/client/proto/transaction";
+import { openingHash } from "#internal/approvals/opening";
 import { readSignature } from "#internal/approvals/signature";
 import { hash, join } from "#internal/bytes";
 import { decodeHeader, validatorsHash, VoteKind, voteMessage } from "#internal/consensus";
@@ -32,13 +35,10 @@ import { armor, decodeSshSignature, signAsSsh, sshFingerprint, sshKeyLine, unarm
 import {
   genesisNamed,
   judge,
-  optionalBigInt,
-  subjectsOf,
   summary,
   vectors,
   VECTORS,
   type Case,
-  type HexSubject,
 } from "../support.js";
 
 type Texts<Name extends string> = Record<Name, string>;
@@ -89,21 +89,28 @@ each<Texts<"line" | "verdict" | "key" | "fingerprint">>("ssh-keys.json", ({ line
   assert.equal(sshFingerprint(parseSshKey(line)), fingerprint);
 });
 
-interface StatementCase extends Texts<
-  "genesis" | "topic" | "voter" | "comment" | "requestHash" | "statement" | "seed" | "signature"
-> {
-  request: Texts<"description" | "link"> & { subjects: HexSubject[]; validUntilMillis?: number };
-  value?: string;
+each<Texts<"version" | "hash"> & { valid: boolean }>("versions.json", (given) => {
+  const version = fromBinary(VersionSchema, fromHex(given.version));
+  if (given.valid) assert.equal(policyPin(version), given.hash);
+  else assert.throws(() => policyPin(version), FormatError);
+});
+
+interface StatementCase extends Texts<"genesis" | "opening" | "statement" | "seed" | "signature"> {
+  action: Statement["action"] | "lift";
+  vote?: string;
+  hash?: string;
   valid: boolean;
   scheme: SchemeName;
 }
 
 each<StatementCase>("statements.json", async (given) => {
-  const { subjects, validUntilMillis } = given.request;
-  const request = { ...given.request, subjects: subjectsOf(subjects), validUntil: optionalBigInt(validUntilMillis) };
-  const statement = { ...given, chainId: genesisNamed(given.genesis).chainId, request };
+  // Only a member's owner lifts a revocation, and the package does not build that statement.
+  if (given.action === "lift") return assert.ok(readSignature(parseSignature(given.signature)).verifies(given.statement, []));
+  const opening = fromBinary(OpeningSchema, fromHex(given.opening));
+  const vote = fromBinary(VoteSchema, fromHex(given.vote ?? ""));
+  const statement = { action: given.action, chainId: genesisNamed(given.genesis).chainId, opening, vote };
   if (!given.valid) return assert.throws(() => statementText(statement), FormatError);
-  assert.equal(toHex(requestHash(request)), given.requestHash);
+  if (given.hash) assert.equal(openingHash(opening), given.hash);
   assert.equal(statementText(statement), given.statement);
   const own = signatureText(await signStatement(createSigner(given.scheme, fromHex(given.seed)), statement));
   for (const text of [given.signature, own]) {
@@ -189,7 +196,7 @@ each<Texts<"name" | "chainId" | "validatorsHash">>("chains.json", (given) => {
   assert.equal(validatorsHash(genesis.validators), given.validatorsHash);
 });
 
-for (const file of ["receipts.json", "policies.json"]) {
+for (const file of ["receipts.json", "approvals.json"]) {
   each<Case>(file, (given) => {
     if (given.genesis === "falcon") assert.throws(() => judge(given), UnsupportedSchemeError);
     else assert.equal(summary(judge(given)), summary(given));

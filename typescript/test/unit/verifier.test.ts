@@ -1,17 +1,18 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { formatTime } from "#internal/approvals/statement";
+import { normalizeComment, normalizeDescription } from "@quorate/client";
+import { formatTime } from "#internal/approvals/text";
 import { quoted } from "#internal/quoted";
 import { receiptOf, vectors, VECTORS, type Case } from "../support.js";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-verify-"));
 after(() => rmSync(root, { recursive: true }));
-const cases = vectors<Case>("policies.json");
-const APPROVED = "three for and one against";
+const cases = vectors<Case>("approvals.json");
+const APPROVED = "two for and one against";
 
 /** Runs a copy of the one file, in a directory without any package, on the files of a vector. */
 function verify(name: string, options: string) {
@@ -20,11 +21,13 @@ function verify(name: string, options: string) {
   copyFileSync("dist/quorate-verify.mjs", join(cwd, "verify.mjs"));
   copyFileSync(`${VECTORS}/genesis/${given.genesis}.json`, join(cwd, "genesis.json"));
   writeFileSync(join(cwd, "receipt"), receiptOf(given));
-  writeFileSync(join(cwd, "policy.json"), given.policy!);
+  for (const directory of ["docs", "empty", "links"]) mkdirSync(join(cwd, directory));
+  writeFileSync(join(cwd, "docs/NOTES.txt"), "notes");
+  symlinkSync("../app.tar.gz", join(cwd, "links/app"));
   writeFileSync(join(cwd, "app.tar.gz"), "version 1.4.0");
   const line = `verify.mjs receipt --chain genesis.json ${options}`.replace(
     "POLICY",
-    `--policy policy.json --decision ${given.topic}`,
+    `--policy ${given.policy} --request ${given.request}`,
   );
   return { cwd, ...spawnSync(process.execPath, line.trim().split(" "), { cwd, encoding: "utf8" }) };
 }
@@ -33,46 +36,58 @@ test("the verdict comes first, and then a row for each vote", () => {
   const { status, stdout } = verify(APPROVED, "POLICY --file app.tar.gz");
   assert.equal(status, 0);
   assert.deepEqual(stdout.split("\n").slice(0, 3), [
-    'APPROVED: "alice/release" has valid signatures for "approve" from 3 of 4 groups; the policy requires 3',
-    'vote       alice/ann     "approve"  2025-01-01T00:00:05Z  counts',
-    'vote       alice/dan     "reject"   2025-01-01T00:00:06Z  does not count: it is for another value; comment "Zoë\'s build has another digest"',
+    'APPROVED: "release-7": 2 of 3 groups have approved, and version 1 of the policy needs 2: ann, ben',
+    'vote       "ann"  approve  2025-01-01T00:00:03Z  counts',
+    'vote       "cat"  reject  2025-01-01T00:00:04Z  counts; comment "Zoë\'s build has another digest"',
   ]);
-  assert.match(stdout, /"app.tar.gz" sha256:\w{64} \(matches\)\n.*"NOTES.txt" sha256:\w{64} \(not compared\)/);
+  assert.match(stdout, /"app.tar.gz" sha256:\w{64} \(matches\)\n.*"docs\/NOTES.txt" sha256:\w{64} \(not compared\)/);
 });
 
-for (const [name, options, expected] of [
-  [
-    "forged: the approvers' public keys with invented signatures",
-    "--file app.tar.gz",
-    /^NOT APPROVED at check signatures.*\n.*FORGED/,
-  ],
-  ["revoked as stolen after the decision", "--file app.tar.gz", /does not count: its key was revoked as stolen at/],
-  [
-    "without the trusted block",
-    "--file app.tar.gz",
-    /^NOT APPROVED: the receipt proves nothing\nREFUSED at check checkpoint/,
-  ],
-  [APPROVED, "--expect reject --file app.tar.gz", /^NOT APPROVED at check result/],
-  [APPROVED, "--max-age 1h --file app.tar.gz", /^NOT APPROVED at check age/],
-  [APPROVED, `--subject app.tar.gz=sha256:${"0".repeat(64)}`, /^NOT APPROVED at check subject[^]*\(DIFFERS\)/],
-  [APPROVED, `--file app.tar.gz --trusted 1:${"0".repeat(64)}`, /REFUSED at check checkpoint/],
+for (const [name, options] of [
+  [APPROVED, "--path docs"],
+  [APPROVED, "--path ./docs//NOTES.txt --path app.tar.gz"],
+  ["when the validity ends", "--file app.tar.gz --at 2025-01-01T00:30:00Z"],
+  ["approved under a version before the pin", "--file app.tar.gz --accept-older-versions"],
 ] as const) {
-  test(`${name}, with ${options}, has the status 1 and exports nothing`, () => {
-    const { status, stdout, cwd } = verify(name, `POLICY --export out ${options}`);
+  test(`${name}, with ${options}, is approved`, () => {
+    const { status, stdout } = verify(name, `POLICY ${options}`);
+    assert.match(stdout, /^APPROVED: /);
+    assert.equal(status, 0);
+  });
+}
+
+for (const [name, options, expected, isAuthentic] of [
+  ["forged: a vote with an invented signature", "", /^NOT APPROVED \(invalid\): .*a signature is not valid/, false],
+  ["never requested", "", /^NOT APPROVED \(not_requested\)/, false],
+  ["rejected", "", /^NOT APPROVED: "release-7" is REJECTED: it was rejected by ben, cat/, true],
+  ["when the validity ends", "", /^NOT APPROVED: "release-7" is EXPIRED/, true],
+  ["a key was reported as stolen after its vote", "", /^NOT APPROVED: [^]*"ben"  approve .* does not count/, true],
+  ["approved under a version before the pin", "", /^NOT APPROVED \(older_version\)/, true],
+  [APPROVED, "--max-age 2d", /^NOT APPROVED \(age\)/, true],
+  [APPROVED, "--file docs/NOTES.txt", /^NOT APPROVED \(other_subjects\).*give it under that name/, true],
+  [APPROVED, `--subject docs/NOTES.txt=sha256:${"0".repeat(64)}`, /^NOT APPROVED \(other_subjects[^]*DIFFERS/, true],
+  [APPROVED, `--trusted 1:${"0".repeat(64)}`, /^NOT APPROVED[^]*check checkpoint/, false],
+] as const) {
+  test(`${name}, with "${options}", has the status 1 and exports ${isAuthentic ? "its statements" : "nothing"}`, () => {
+    const { status, stdout, cwd } = verify(name, `POLICY --file app.tar.gz --export out ${options}`);
     assert.equal(status, 1);
     assert.match(stdout, expected);
-    assert.ok(!existsSync(join(cwd, "out")));
+    assert.equal(existsSync(join(cwd, "out")), isAuthentic);
   });
 }
 
 for (const [options, expected] of [
-  ["--file app.tar.gz", /require --policy/],
-  ["--policy policy.json", /must be used together/],
-  ["POLICY --decision other", /only once/],
+  ["--file app.tar.gz", /--file requires --policy/],
+  ["--request release-7", /must be used together/],
+  ["POLICY --request other", /only once/],
   ["POLICY --file missing", /--file missing: .*no such file/],
+  ["POLICY --path /", /must be relative/],
+  ["POLICY --path empty", /has no files/],
+  ["POLICY --path links", /neither a regular file nor a directory/],
   ["POLICY --max-age soon", /expected a duration/],
+  ["POLICY --at 2027-02-30T00:00:00Z", /expected a time/],
   ["POLICY --export .", /is not empty/],
-  ["--policy genesis.json --decision a/b", /invalid policy/],
+  ["--policy alice/releases --request release-7", /expected a pin/],
   ["--\u001b[2J", /\\u001b/],
 ] as const) {
   test(`${quoted(options)} is a usage error of one line`, () => {
@@ -83,20 +98,32 @@ for (const [options, expected] of [
   });
 }
 
-test("without a policy, a decision is proven but not called approved", () => {
+test("without a policy, the entries are proven but not called approved", () => {
   const { status, stdout } = verify(APPROVED, "");
   assert.equal(status, 0);
-  assert.match(stdout, /^proven: decision "alice\/release".*\nnote: this is no approval/);
+  assert.match(stdout, /^proven: \d+ entries.*\nnote: this is no approval/);
 });
 
-test("with --json, standard output holds only the JSON, and only votes that count are exported", () => {
-  const { stdout, cwd } = verify(APPROVED, "POLICY --file app.tar.gz --json --export out");
-  const { approved, votes } = JSON.parse(stdout);
-  assert.deepEqual(
-    [approved, ...votes.map(({ counts }: { counts: boolean }) => counts)],
-    [true, true, false, true, true],
-  );
-  assert.match(readFileSync(join(cwd, "out/2-bob-ben.txt"), "utf8"), /^quorate-vote-v1\n[^]*voter: bob\/ben\n/);
+test("with --json, standard output holds only the JSON", () => {
+  const { stdout } = verify("one of two approvals", "POLICY --file app.tar.gz --json --export out");
+  const { approved, status, lapse, missing, cause } = JSON.parse(stdout);
+  assert.deepEqual([approved, status, lapse, missing, cause], [false, "LAPSED", "DEADLINE_PASSED", [], undefined]);
+});
+
+test("ssh-keygen accepts every exported statement, and no changed one", () => {
+  const { stdout, cwd } = verify(APPROVED, "POLICY --file app.tar.gz --export out");
+  const out = join(cwd, "out");
+  const statuses = () => stdout.match(/ssh-keygen -Y.*/g)!.map((line) => spawnSync(line, { cwd: out, shell: true }).status === 0);
+  assert.deepEqual(statuses(), [true, true, true, true]);
+  for (const file of readdirSync(out).filter((name) => name.endsWith(".txt"))) {
+    writeFileSync(join(out, file), readFileSync(join(out, file), "utf8").replace("release-7", "release-8"));
+  }
+  assert.deepEqual(statuses(), [false, false, false, false]);
+});
+
+test("texts from any system are normalized", () => {
+  assert.equal(normalizeDescription("a\r\nb\rc\n\n\td\r\n\n"), "a\nb\nc\n\n    d");
+  assert.equal(normalizeComment("a\r\nb\n"), "a b");
 });
 
 test("untrusted text can neither control a terminal nor end its quotes", () => {

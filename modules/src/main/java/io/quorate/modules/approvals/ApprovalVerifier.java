@@ -97,8 +97,11 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
                     Cause.UNKNOWN_PIN, "no version of a policy has this hash: check the pin and the chain");
         }
         Name name = policy.get().nameOf(question.name(), false);
-        // Otherwise the order in which a verifier counts would decide whether it misses an entry.
-        policy.get().latest(name).forEach(Attempt::readKeyStates);
+        // Which of them stands depends on both, and an attempt that is shown must not lack an entry later.
+        for (Attempt attempt : policy.get().latest(name)) {
+            requireAuthentic(question.pin(), name, attempt);
+            attempt.readKeyStates();
+        }
         Optional<Attempt> standing = Verdicts.standing(tables, name, question.validAt());
         if (standing.isEmpty()) {
             return new Finding.Refused(Cause.NOT_REQUESTED, "the policy has no request of this name");
@@ -108,7 +111,6 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
             // The approval does not stand for this caller, so its renewal answers, if there is one.
             attempt = policy.get().last(name).orElse(attempt);
         }
-        requireAuthentic(question.pin(), name, attempt);
         Finding.Judged judged = new Finding.Judged(attempt, Verdicts.of(attempt, question.time(), question.validAt()));
         if (isRefusedAsOlder(attempt, question)) {
             return new Finding.Refused(

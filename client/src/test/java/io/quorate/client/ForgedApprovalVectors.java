@@ -242,6 +242,12 @@ final class ForgedApprovalVectors {
                         .edit(NAMES, POLICY + "/request/" + RELEASE, name -> name.toBuilder()
                                 .setLastAttempt(Integer.MAX_VALUE)
                                 .build()));
+        Opening.Builder later = release.toBuilder();
+        later.getIdBuilder().setNumber(2);
+        invalid(
+                "an invented attempt after the approved one",
+                withAttempt(approved(), later.build(), approval("eve", later.build()))
+                        .edit(NAMES, POLICY + "/request/" + RELEASE, name -> name.toBuilder().setLastApproved(1).build()));
         invalid("a vote with an unknown field", approved().editBytes(VOTES, ATTEMPT + "/1", followedBy("7801")));
         invalid("a field twice", approved().editBytes(ATTEMPTS, ATTEMPT, followedBy("0802")));
         invalid("an explicit default", approved().editBytes(ATTEMPTS, ATTEMPT, followedBy("1800")));

@@ -2,7 +2,15 @@ import { createHash } from "node:crypto";
 import { createReadStream, readdirSync, statSync } from "node:fs";
 import { basename, isAbsolute, join, normalize, sep } from "node:path";
 import { parseArgs } from "node:util";
-import { fromHex, parseGenesis, parsePin, type ApprovalQuery, type Genesis, type Pin, type Subject } from "@quorate/client";
+import {
+  fromHex,
+  parseGenesis,
+  parsePin,
+  type ApprovalQuery,
+  type Genesis,
+  type Pin,
+  type Subject,
+} from "@quorate/client";
 import { checkSubject } from "#internal/approvals/opening";
 import { MIB } from "#internal/bytes";
 import { messageOf } from "#internal/errors";
@@ -87,7 +95,8 @@ export async function readOptions(args: string[]): Promise<Options | undefined> 
   const { chain, trusted, policy, request, positionals } = given;
   if (positionals.length !== 1 || chain === undefined)
     throw new Error("give one receipt file and --chain GENESIS: see --help");
-  if ((policy === undefined) !== (request === undefined)) throw new Error("--policy and --request must be used together");
+  if ((policy === undefined) !== (request === undefined))
+    throw new Error("--policy and --request must be used together");
   const needless = policy === undefined && given.names.find((name) => NEED_POLICY.includes(name));
   if (needless) throw new Error(`--${needless} requires --policy`);
   const genesis = await explained(`--chain ${chain}`, async () => parseGenesis(await read(chain, 8 * MIB)));
@@ -124,20 +133,20 @@ async function readSubjects(given: { file?: string[]; path?: string[]; subject?:
 }
 
 function filesAt(path: string): string[] {
-  if (isAbsolute(path)) throw new Error("the path must be relative");
-  const files = statSync(path).isDirectory() ? filesBelow(path) : [normalize(path)];
+  if (isAbsolute(path) || path.split(/[\\/]/).includes("..")) {
+    throw new Error("expected a relative path without '..': change the directory first, or use --file");
+  }
+  const files = filesBelow(normalize(path));
   if (files.length === 0) throw new Error("the directory has no files");
   return files;
 }
 
-/** Anything that was left out would be used without having been approved. */
-function filesBelow(directory: string): string[] {
-  return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(directory, entry.name);
-    if (entry.isDirectory()) return filesBelow(path);
-    if (!entry.isFile()) throw new Error(`${path} is neither a regular file nor a directory: remove it`);
-    return path;
-  });
+/** Links are followed, so that no file that a reader of the directory would find is left out. */
+function filesBelow(path: string): string[] {
+  const found = statSync(path);
+  if (found.isDirectory()) return readdirSync(path).flatMap((name) => filesBelow(join(path, name)));
+  if (!found.isFile()) throw new Error(`${path} is neither a file nor a link to one: remove it`);
+  return [path];
 }
 
 async function explained<T>(what: string, action: () => T | Promise<T>): Promise<T> {

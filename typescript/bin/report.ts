@@ -1,6 +1,14 @@
 // The lines and JSON members of quorate verify. Texts of requests and votes are quoted, because other members wrote them.
-import { Choice, toHex, type CastVote, type Claim, type Header, type JsonObject, type Judged, type Subject } from "@quorate/client";
-import { lastVote, peopleWith } from "#internal/approvals/attempt";
+import {
+  Choice,
+  toHex,
+  type Claim,
+  type Header,
+  type JsonObject,
+  type Judged,
+  type JudgedVote,
+  type Subject,
+} from "@quorate/client";
 import { idOf, requestOf } from "#internal/approvals/opening";
 import { formatTime } from "#internal/approvals/text";
 import { equal } from "#internal/bytes";
@@ -12,11 +20,11 @@ export const asOf = (block: Header) => `as of block ${block.height} (${formatTim
 
 /** A row for each vote, followed by the request. */
 export function details(judged: Judged, given: readonly Subject[]): string[] {
-  const { opening, versions, votes } = judged.attempt;
+  const { opening, versions } = judged.attempt;
   const { name, number } = idOf(opening);
   const { subjects, validUntil } = requestOf(opening);
   return [
-    ...votes.map((vote) => voteRow(judged, vote)),
+    ...judged.votes.map(voteRow),
     row("policy", `${name.policy}, version ${versions[0].message.number} (${toHex(opening.version)})`),
     row("attempt", `${number}, opened by ${quoted(opening.signer)} with the deadline ${time(opening.deadline)}`),
     ...subjects.map((subject) =>
@@ -28,17 +36,15 @@ export function details(judged: Judged, given: readonly Subject[]): string[] {
   ];
 }
 
-function voteRow(judged: Judged, cast: CastVote): string {
+function voteRow(cast: JudgedVote): string {
   const { signer, choice, comment } = cast.vote;
-  const columns = [quoted(signer), Choice[choice].toLowerCase(), time(cast.signed.time)];
-  if (choice !== Choice.WITHDRAW) columns.push(counts(judged, cast) ? "counts" : "does not count");
-  return row("vote", columns.join("  ") + (comment && `; comment ${quoted(comment)}`));
-}
-
-/** Whether this statement is the approval or rejection of its signer that stands. */
-function counts({ attempt, approvers, rejecters }: Judged, cast: CastVote): boolean {
-  const { name, keys } = peopleWith(attempt, cast.key)[0]!;
-  return lastVote(attempt, keys) === cast && [...approvers, ...rejecters].includes(name);
+  const remark = {
+    STANDS: "",
+    REPLACED: "; replaced by a later statement",
+    STOLEN: "; its key was reported as STOLEN",
+  };
+  const columns = [signer.padEnd(20), Choice[choice].toLowerCase().padEnd(8), time(cast.signed.time)];
+  return row("vote", columns.join(" ") + remark[cast.standing] + (comment && `; comment ${quoted(comment)}`));
 }
 
 function comparison({ name, sha256 }: Subject, given: readonly Subject[]): string {
@@ -67,12 +73,12 @@ export function blockJson({ height, id, timeMillis }: Header, pinned: boolean): 
 }
 
 export function votesJson(judged: Judged): JsonObject[] {
-  return judged.attempt.votes.map((cast) => ({
+  return judged.votes.map((cast) => ({
     signer: cast.vote.signer,
     choice: Choice[cast.vote.choice],
     comment: cast.vote.comment || undefined,
     fingerprint: cast.key.fingerprint,
     timeMillis: cast.signed.time,
-    counts: counts(judged, cast),
+    standing: cast.standing,
   }));
 }

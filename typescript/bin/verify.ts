@@ -1,6 +1,17 @@
 #!/usr/bin/env node
 // The offline verifier. The build bundles it into dist/quorate-verify.mjs.
-import { ReceiptRefusedError, stringifyJson, verifyAnyReceipt, verifyRequest, type ApprovalResult, type JsonObject } from "@quorate/client";
+import {
+  ReceiptRefusedError,
+  stringifyJson,
+  verifyAnyReceipt,
+  verifyRequest,
+  type ApprovalQuery,
+  type ApprovalResult,
+  type Cause,
+  type JsonObject,
+} from "@quorate/client";
+import { idOf } from "#internal/approvals/opening";
+import { formatTime } from "#internal/approvals/text";
 import { messageOf } from "#internal/errors";
 import { printable, quoted } from "#internal/quoted";
 import { exportStatements } from "./export.js";
@@ -22,7 +33,8 @@ function checkReceipt({ genesis, receipt, pin }: Options): Report {
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
   const statement = `${claimText(claim)}, ${asOf(block)}`;
   const lines = [`proven: ${statement}`];
-  if (claim.kind === "entries") lines.push("note: this is no approval, since no vote was checked: use --policy and --request");
+  if (claim.kind === "entries")
+    lines.push("note: this is no approval, since no vote was checked: use --policy and --request");
   if (claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.value) {
     lines.push("note: this is no approval: the opener chose the rules, and the votes are only the validators' word");
   }
@@ -34,13 +46,14 @@ function checkApproval(
   { query, exportDirectory }: Required<Options>["approval"],
 ): Report {
   const result = verifyRequest(genesis, receipt, query, pin);
-  const { approved, status, cause, reason, block } = result;
+  const { approved, status, cause, block } = result;
   const judged = result.cause ? undefined : result;
   const shown = result.cause ? result.shown : result;
+  const verdict = headline(query, result);
   return {
     passed: approved,
     lines: [
-      headline(query.request, result),
+      verdict,
       ...(shown ? details(shown, query.subjects ?? []) : []),
       row("receipt", asOf(block)),
       ...(approved && query.maxAgeMillis === undefined
@@ -50,21 +63,33 @@ function checkApproval(
     ],
     json: {
       approved,
+      verdict,
       status,
       lapse: judged?.lapse,
       missing: judged && [...judged.missing],
       cause,
-      reason,
+      validityCheckedAtMillis: query.atMillis,
       votes: shown ? votesJson(shown) : [],
       ...blockJson(block, !!pin),
     },
-    exported: shown && exportDirectory !== undefined ? exportStatements(exportDirectory, shown.attempt) : undefined,
+    exported: shown && exportDirectory !== undefined ? exportStatements(exportDirectory, shown, verdict) : undefined,
   };
 }
 
-function headline(request: string, { approved, status, cause, reason }: ApprovalResult): string {
-  if (cause) return `NOT APPROVED (${cause}): ${reason}`;
-  return approved ? `APPROVED: ${quoted(request)}: ${reason}` : `NOT APPROVED: ${quoted(request)} is ${status}: ${reason}`;
+function headline({ request, subjects = [], atMillis }: ApprovalQuery, result: ApprovalResult): string {
+  if (result.cause) return `NOT APPROVED (${result.cause}): ${result.reason}${remedy(result.cause, subjects.length)}`;
+  const { name, number } = idOf(result.attempt.opening);
+  const attempt = quoted(request) + (number > 1 ? ` (attempt ${number})` : "");
+  const audit = atMillis === undefined ? "" : ` (its validity was checked at ${formatTime(atMillis)}, not now)`;
+  return result.approved
+    ? `APPROVED: ${attempt} under policy ${name.policy}: ${result.reason}${audit}`
+    : `NOT APPROVED: ${attempt} is ${result.status}: ${result.reason}${audit}`;
+}
+
+function remedy(cause: Cause, subjects: number): string {
+  if (cause === "older_version")
+    return ": have it renewed with quorate request --renew, or pass --accept-older-versions";
+  return cause === "other_subjects" && subjects === 0 ? ": name the artifact with --file, --path or --subject" : "";
 }
 
 function check(options: Options): Report {
@@ -73,9 +98,10 @@ function check(options: Options): Report {
   } catch (error) {
     if (!(error instanceof ReceiptRefusedError)) throw error;
     const { check, reason } = error;
-    const verdict = options.approval ? ["NOT APPROVED: the receipt proves nothing"] : [];
-    const json = { ...(options.approval && { approved: false, votes: [] }), proven: false, check, reason };
-    return { passed: false, lines: [...verdict, `REFUSED at check ${check}: ${reason}`], json };
+    const json = { proven: false, check, reason };
+    if (!options.approval) return { passed: false, lines: [`REFUSED at check ${check}: ${reason}`], json };
+    const verdict = `NOT APPROVED (${check}): the receipt proves nothing: ${reason}`;
+    return { passed: false, lines: [verdict], json: { approved: false, verdict, ...json } };
   }
 }
 

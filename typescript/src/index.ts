@@ -3,18 +3,12 @@ export { subjectOf, type Subject } from "./approvals/opening.js";
 export { parseSignature, policyKey, signatureText, type VoterKey } from "./approvals/signature.js";
 export { signStatement, statementOperation, statementText, type Statement } from "./approvals/statement.js";
 export { normalizeComment, normalizeDescription } from "./approvals/text.js";
-export type { Lapse, RequestStatus, Verdict } from "./approvals/verdict.js";
+export type { JudgedVote, Lapse, RequestStatus, Verdict } from "./approvals/verdict.js";
 export * from "./approvals/verify.js";
 export { policyPin, type KeyHolder, type PolicyVersion } from "./approvals/version.js";
 export { fromHex, toHex, type Content } from "./bytes.js";
 export type { Header, Validator } from "./consensus.js";
-export {
-  FormatError,
-  QuorateError,
-  ReceiptRefusedError,
-  UnsupportedSchemeError,
-  type ReceiptCheck,
-} from "./errors.js";
+export { FormatError, QuorateError, ReceiptRefusedError, UnsupportedSchemeError, type ReceiptCheck } from "./errors.js";
 export { Choice, type VoteSignature } from "./gen/quorate/approvals_pb.js";
 export { QuorumKind, Status, Weighting } from "./gen/quorate/quorum_pb.js";
 export { parseGenesis, type Genesis } from "./genesis.js";

@@ -1,6 +1,15 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { fromHex, parseGenesis, parsePin, ReceiptRefusedError, verifyAnyReceipt, verifyRequest, type ApprovalQuery, type Genesis } from "@quorate/client";
+import {
+  fromHex,
+  parseGenesis,
+  parsePin,
+  ReceiptRefusedError,
+  verifyAnyReceipt,
+  verifyRequest,
+  type ApprovalQuery,
+  type Genesis,
+} from "@quorate/client";
 
 interface Verdict {
   verdict: string;

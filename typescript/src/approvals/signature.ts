@@ -80,7 +80,10 @@ export function readSignature({ kind }: VoteSignature = create(VoteSignatureSche
   const { key, signature } = kind.value;
   wellFormed(key.length > ADDRESS_BYTES && key.length <= MAX_BYTES, `a post-quantum key has 35 to ${MAX_BYTES} bytes`);
   wellFormed(signature.length >= 1 && signature.length <= MAX_BYTES, `a signature has 1 to ${MAX_BYTES} bytes`);
-  return { key: ofAddress(addressOf(key)), verifies: (text, schemes) => isValidSignature(schemes, key, join(TAG, text), signature) };
+  return {
+    key: ofAddress(addressOf(key)),
+    verifies: (text, schemes) => isValidSignature(schemes, key, join(TAG, text), signature),
+  };
 }
 
 export async function signText(signer: Signer, text: string): Promise<VoteSignature> {

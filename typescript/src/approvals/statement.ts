@@ -7,6 +7,7 @@ import {
   CallSchema,
   Choice,
   VoteSchema,
+  VoteSignatureSchema,
   type Call,
   type Opening,
   type OpeningSchema,
@@ -104,6 +105,7 @@ export async function signStatement(signer: Signer, statement: Statement): Promi
 
 /** The operation that carries a signed statement. An operator or instance key of any member may send it. */
 export function statementOperation(statement: Statement, signature: VoteSignature): Operation {
+  requireFieldTypes(VoteSignatureSchema, signature);
   return operation("approvals", CallSchema, callOf(statement, signature));
 }
 

@@ -1,6 +1,15 @@
 // approvals.md, Status. A receipt is judged only for a request, so the rows for amendments do not occur here.
 import { Choice, type Signed } from "../gen/quorate/approvals_pb.js";
-import { isAmendment, lastVote, openerOf, voteOf, type Attempt, type KeyStates } from "./attempt.js";
+import {
+  isAmendment,
+  lastVote,
+  openerOf,
+  peopleWith,
+  voteOf,
+  type Attempt,
+  type CastVote,
+  type KeyStates,
+} from "./attempt.js";
 import { requestOf } from "./opening.js";
 import type { VoterKey } from "./signature.js";
 import type { KeyHolder, PolicyVersion } from "./version.js";
@@ -22,11 +31,18 @@ export interface Verdict {
   readonly approvers: readonly string[];
   /** The people whose rejection stands, in the order of the version. */
   readonly rejecters: readonly string[];
+  /** The last statement of each key, in the order in which the keys first voted. */
+  readonly votes: readonly JudgedVote[];
+}
+
+/** A statement stands unless its key was reported as stolen since, or its signer has made a later one with another key. */
+export interface JudgedVote extends CastVote {
+  readonly standing: "STANDS" | "REPLACED" | "STOLEN";
 }
 
 type Test = (person: KeyHolder) => boolean;
 
-/** Only the end of the validity is compared with `validAt`, which differs from `time` in an audit. */
+/** The attempt must be authentic. Only the end of the validity is compared with `validAt`, which differs from `time` in an audit. */
 export function verdictOf(attempt: Attempt, keys: KeyStates, time: bigint, validAt: bigint): Verdict {
   const { groups, message } = attempt.versions[0];
   const isStolenSince = (signed: Signed, holder: KeyHolder, key: VoterKey) =>
@@ -58,6 +74,12 @@ export function verdictOf(attempt: Attempt, keys: KeyStates, time: bigint, valid
     return meetsThreshold(attempt, (person) => isWilling(person) || rejects(person)) ? "REJECTED" : "LAPSED";
   }
 
+  function standingOf(cast: CastVote): JudgedVote["standing"] {
+    const person = peopleWith(attempt, cast.key)[0]!;
+    if (isStolenSince(cast.signed, person, cast.key)) return "STOLEN";
+    return lastVote(attempt, person.keys) === cast ? "STANDS" : "REPLACED";
+  }
+
   const end = endOfApprovals();
   const status = statusOf(end);
   const isOpen = !end && (status === "WAITING" || status === "REJECTED");
@@ -68,6 +90,7 @@ export function verdictOf(attempt: Attempt, keys: KeyStates, time: bigint, valid
     missing: names(lacking, (person) => !approves(person) && canApprove(person)).sort(),
     approvers: names(groups, approves),
     rejecters: names(groups, rejects),
+    votes: attempt.votes.map((cast) => ({ ...cast, standing: standingOf(cast) })),
   };
 }
 

@@ -9,7 +9,7 @@ import type { Genesis } from "../genesis.js";
 import { schemeNamed, type Scheme } from "../keys.js";
 import { quoted } from "../quoted.js";
 import { verifyAnyReceipt, type Pin, type Proven } from "../receipt/verify.js";
-import { findAttempt, isAmendment, readKeyStates, type Attempt } from "./attempt.js";
+import { findAttempt, readKeyStates, type Attempt } from "./attempt.js";
 import { checkDescent, checkSigned, isOlder } from "./authentic.js";
 import { idOf, requestOf, type Subject } from "./opening.js";
 import { reasonOf } from "./reason.js";
@@ -105,7 +105,10 @@ export function verifyRequest(
     finding = judge(new ProvenTables(claim.entries), genesis.schemes.map(schemeNamed), query, nowMillis);
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    return refused({ cause: "invalid", reason: `the entries are forged or incomplete: ${error.message}` });
+    return refused({
+      cause: "invalid",
+      reason: `the receipt is forged, or was fetched for another request or pin: ${error.message}`,
+    });
   }
   // Whatever an old receipt shows may have changed since, so its age comes before all that it shows.
   const age = maxAgeMillis === undefined ? undefined : wrongAge(block, nowMillis, maxAgeMillis);
@@ -134,18 +137,21 @@ function judge(tables: ProvenTables, schemes: Scheme[], query: ApprovalQuery, no
   }
   const name = create(NameSchema, { policy: tables.version(pin).version.policy, name: query.request });
   const { lastApproved, lastAttempt } = tables.get("names", nameKey(name), NameStateSchema);
-  const [approved, last] = [lastApproved, lastAttempt].map((number) => {
+  const authentic = (number: number) => {
     const attempt = findRequest(tables, name, number);
-    return attempt && { attempt, ...verdictOf(attempt, readKeyStates(tables, attempt), now, atMillis) };
-  });
+    if (!attempt) return undefined;
+    checkSigned(schemes, attempt);
+    checkDescent(tables, schemes, pin, attempt);
+    return { attempt, ...verdictOf(attempt, readKeyStates(tables, attempt), now, atMillis) };
+  };
+  const approved = authentic(lastApproved);
+  const last = lastAttempt === lastApproved ? approved : authentic(lastAttempt);
   const isRefusedAsOlder = (attempt: Attempt) => !acceptOlderVersions && isOlder(tables, pin, attempt);
   const stands = approved?.status === "APPROVED" && !isRefusedAsOlder(approved.attempt);
   const found = stands ? approved : (last ?? approved);
   if (!found) return { cause: "not_requested", reason: "the policy has no request of this name" };
 
   const { attempt } = found;
-  checkSigned(schemes, attempt);
-  checkDescent(tables, schemes, pin, attempt);
   const shown = { ...found, reason: reasonOf(attempt, found) };
   if (isRefusedAsOlder(attempt)) {
     const reason = `the request was made under version ${attempt.versions[0].message.number} of the policy, which is older than the pin`;
@@ -159,7 +165,7 @@ function findRequest(tables: ProvenTables, name: Name, number: number): Attempt 
   const attempt = findAttempt(tables, { name, number });
   if (!attempt) return undefined;
   const own = idOf(attempt.opening).name;
-  const isSame = own.policy === name.policy && own.name === name.name && !own.amendment && !isAmendment(attempt);
+  const isSame = own.policy === name.policy && own.name === name.name && !own.amendment;
   wellFormed(isSame, "the attempt is one of another request");
   return attempt;
 }

@@ -48,7 +48,11 @@ export interface ReceiptOptions extends CallOptions {
 }
 
 /** What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed. */
-export type About = { policy: string; request: string } | { decision: string } | { key: string; table?: string } | { tx: string; expiryMillis?: bigint };
+export type About =
+  | { policy: string; request: string }
+  | { decision: string }
+  | { key: string; table?: string }
+  | { tx: string; expiryMillis?: bigint };
 
 const DEFAULT_WAIT_MILLIS = 30_000;
 const MAX_CLOCK_LEAD_MILLIS = 60_000n;

@@ -18,6 +18,7 @@ export interface Call<T> {
 
 /** Besides those that begin with `chain.` or `consensus.`. A method that is not known here is never repeated. */
 const READS = new Set([
+  "approvals.ended",
   "approvals.get",
   "approvals.list",
   "approvals.policy",

@@ -12,7 +12,10 @@ const content = { operations: [], expiryMillis: 1n };
 const { opening } = quorate.requireApproval(genesis, receipt, query).attempt;
 const statement = { action: "opening", chainId: genesis.chainId, opening } as const;
 const requestOf = (sha256: Uint8Array) => ({ subjects: [{ name: "app", sha256 }] });
-const statementOf = (sha256: Uint8Array): quorate.Statement => ({ ...statement, opening: { kind: { case: "request", value: requestOf(sha256) } } });
+const statementOf = (sha256: Uint8Array): quorate.Statement => ({
+  ...statement,
+  opening: { kind: { case: "request", value: requestOf(sha256) } },
+});
 const postQuantum = { ...signer, scheme: "ml-dsa-65" } as const;
 
 /** Each place where a caller passes bytes. */

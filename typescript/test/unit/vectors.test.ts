@@ -32,14 +32,7 @@ import { isValidSignature, schemeNamed } from "#internal/keys";
 import { decodeCanonical } from "#internal/protobuf";
 import { listRoot, stateRoot } from "#internal/receipt/merkle";
 import { armor, decodeSshSignature, signAsSsh, sshFingerprint, sshKeyLine, unarmor } from "#internal/ssh";
-import {
-  genesisNamed,
-  judge,
-  summary,
-  vectors,
-  VECTORS,
-  type Case,
-} from "../support.js";
+import { genesisNamed, judge, summary, vectors, VECTORS, type Case } from "../support.js";
 
 type Texts<Name extends string> = Record<Name, string>;
 
@@ -105,7 +98,8 @@ interface StatementCase extends Texts<"genesis" | "opening" | "statement" | "see
 
 each<StatementCase>("statements.json", async (given) => {
   // Only a member's owner lifts a revocation, and the package does not build that statement.
-  if (given.action === "lift") return assert.ok(readSignature(parseSignature(given.signature)).verifies(given.statement, []));
+  if (given.action === "lift")
+    return assert.ok(readSignature(parseSignature(given.signature)).verifies(given.statement, []));
   const opening = fromBinary(OpeningSchema, fromHex(given.opening));
   const vote = fromBinary(VoteSchema, fromHex(given.vote ?? ""));
   const statement = { action: given.action, chainId: genesisNamed(given.genesis).chainId, opening, vote };

@@ -1,6 +1,16 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -36,9 +46,9 @@ test("the verdict comes first, and then a row for each vote", () => {
   const { status, stdout } = verify(APPROVED, "POLICY --file app.tar.gz");
   assert.equal(status, 0);
   assert.deepEqual(stdout.split("\n").slice(0, 3), [
-    'APPROVED: "release-7": 2 of 3 groups have approved, and version 1 of the policy needs 2: ann, ben',
-    'vote       "ann"  approve  2025-01-01T00:00:03Z  counts',
-    'vote       "cat"  reject  2025-01-01T00:00:04Z  counts; comment "Zoë\'s build has another digest"',
+    'APPROVED: "release-7" under policy alice/releases: 2 of 3 groups have approved, and version 1 of the policy needs 2: ann, ben',
+    "vote       ann                  approve  2025-01-01T00:00:03Z",
+    'vote       cat                  reject   2025-01-01T00:00:04Z; comment "Zoë\'s build has another digest"',
   ]);
   assert.match(stdout, /"app.tar.gz" sha256:\w{64} \(matches\)\n.*"docs\/NOTES.txt" sha256:\w{64} \(not compared\)/);
 });
@@ -61,12 +71,13 @@ for (const [name, options, expected, isAuthentic] of [
   ["never requested", "", /^NOT APPROVED \(not_requested\)/, false],
   ["rejected", "", /^NOT APPROVED: "release-7" is REJECTED: it was rejected by ben, cat/, true],
   ["when the validity ends", "", /^NOT APPROVED: "release-7" is EXPIRED/, true],
-  ["a key was reported as stolen after its vote", "", /^NOT APPROVED: [^]*"ben"  approve .* does not count/, true],
+  ["a key was reported as stolen after its vote", "", /^NOT APPROVED: [^]*ben +approve .* reported as STOLEN/, true],
   ["approved under a version before the pin", "", /^NOT APPROVED \(older_version\)/, true],
+  [APPROVED, "--path links", /^NOT APPROVED \(other_subjects\): "links\/app" is not a subject/, true],
   [APPROVED, "--max-age 2d", /^NOT APPROVED \(age\)/, true],
   [APPROVED, "--file docs/NOTES.txt", /^NOT APPROVED \(other_subjects\).*give it under that name/, true],
   [APPROVED, `--subject docs/NOTES.txt=sha256:${"0".repeat(64)}`, /^NOT APPROVED \(other_subjects[^]*DIFFERS/, true],
-  [APPROVED, `--trusted 1:${"0".repeat(64)}`, /^NOT APPROVED[^]*check checkpoint/, false],
+  [APPROVED, `--trusted 1:${"0".repeat(64)}`, /^NOT APPROVED \(checkpoint\)/, false],
 ] as const) {
   test(`${name}, with "${options}", has the status 1 and exports ${isAuthentic ? "its statements" : "nothing"}`, () => {
     const { status, stdout, cwd } = verify(name, `POLICY --file app.tar.gz --export out ${options}`);
@@ -81,9 +92,9 @@ for (const [options, expected] of [
   ["--request release-7", /must be used together/],
   ["POLICY --request other", /only once/],
   ["POLICY --file missing", /--file missing: .*no such file/],
-  ["POLICY --path /", /must be relative/],
+  ["POLICY --path /", /expected a relative path/],
   ["POLICY --path empty", /has no files/],
-  ["POLICY --path links", /neither a regular file nor a directory/],
+  ["POLICY --path docs/..", /expected a relative path/],
   ["POLICY --max-age soon", /expected a duration/],
   ["POLICY --at 2027-02-30T00:00:00Z", /expected a time/],
   ["POLICY --export .", /is not empty/],
@@ -113,7 +124,8 @@ test("with --json, standard output holds only the JSON", () => {
 test("ssh-keygen accepts every exported statement, and no changed one", () => {
   const { stdout, cwd } = verify(APPROVED, "POLICY --file app.tar.gz --export out");
   const out = join(cwd, "out");
-  const statuses = () => stdout.match(/ssh-keygen -Y.*/g)!.map((line) => spawnSync(line, { cwd: out, shell: true }).status === 0);
+  const statuses = () =>
+    stdout.match(/ssh-keygen -Y.*/g)!.map((line) => spawnSync(line, { cwd: out, shell: true }).status === 0);
   assert.deepEqual(statuses(), [true, true, true, true]);
   for (const file of readdirSync(out).filter((name) => name.endsWith(".txt"))) {
     writeFileSync(join(out, file), readFileSync(join(out, file), "utf8").replace("release-7", "release-8"));

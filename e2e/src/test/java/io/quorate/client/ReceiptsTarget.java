@@ -25,7 +25,10 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Status;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -43,7 +46,14 @@ public final class ReceiptsTarget implements FuzzTarget {
     private final Transaction executed;
     private final TransactionResult result;
 
+    /** Another chain, on which a request has lost one of its two approvals. */
+    private final ApprovalChain approvals = new ApprovalChain(new VectorFiles());
+
+    private final ApprovalReceipts approvalVerifier =
+            new ApprovalReceipts(approvals.vectors.ledger.genesis, Optional.empty());
+
     public ReceiptsTarget() {
+        approvals.vote(approvals.open(approvals.request(), "ann", "ben"), Choice.WITHDRAW, "ben");
         chain.admit(100, DevelopmentKeys.DAVE);
         chain.block(transaction(DevelopmentKeys.ALICE.operator().signer(), chain.registration(VOTER, SENDER)));
         executed = transaction(
@@ -81,6 +91,8 @@ public final class ReceiptsTarget implements FuzzTarget {
                 chain.receipt(ReceiptEntries.DECISION, TOPIC),
                 chain.receipt(ReceiptEntries.KEY, "alice/k"),
                 chain.receipt(ReceiptEntries.KEY, "absent"),
+                chain.receipt(Hash.ZERO, ApprovalChain.RELEASE),
+                approvals.receipt(approvals.first),
                 chain.receipt(executed.id()),
                 chain.unexecuted(new TransactionId(Hash.ZERO), executed.expiry()))) {
             seeds.add(StoredForms.encode(receipt));
@@ -94,8 +106,22 @@ public final class ReceiptsTarget implements FuzzTarget {
 
                 // The seal is only a checksum, which a forger would correct.
                 .map(receipt -> receipt.sealed(StoredForms.seal(receipt)))
-                .filter(this::isProven)
+                .filter(receipt -> isProven(receipt) || isJudged(receipt))
                 .isPresent();
+    }
+
+    private boolean isJudged(Receipt receipt) {
+        ApprovalResult answer = approvalVerifier.verify(
+                receipt,
+                ApprovalQuery.of(
+                        ApprovalChain.pin(approvals.first),
+                        ApprovalChain.RELEASE,
+                        List.of(ApprovalChain.APP),
+                        Instant.ofEpochMilli(approvals.now())));
+        if (answer instanceof ApprovalResult.Judged judged) {
+            require(judged.verdict().getStatus() == Status.WAITING, "a verdict is that of the chain");
+        }
+        return !(answer instanceof ApprovalResult.Unproven);
     }
 
     private boolean isProven(Receipt receipt) {
@@ -117,6 +143,9 @@ public final class ReceiptsTarget implements FuzzTarget {
                             .map(Bytes::of)
                             .equals(chain.store.state().get(key).map(Bytes::of))
                     && entry.parts().stream().allMatch(this::isTrue);
+        }
+        if (claim instanceof Receipt.Entries several) {
+            return several.entries().stream().allMatch(this::isTrue);
         }
         if (claim instanceof Receipt.Unexecuted absent) {
             return !(absent.id().equals(executed.id()) && absent.expiry().equals(executed.expiry()));

@@ -2,6 +2,7 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.ApprovalResult;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.receipt.Check;
@@ -37,6 +38,7 @@ class TypeScriptClientTest {
 
     @Test
     void itPassesTheVectorsAndItsUnitTests() throws Exception {
+        Programs.require("ssh-keygen", "apt-get install openssh-client");
         runTests("", "test");
     }
 
@@ -51,7 +53,22 @@ class TypeScriptClientTest {
         Map<String, Integer> verdicts = new MutatedReceipts(48).write(cases, MutatedReceipts.COUNT);
 
         assertThat(verdicts.keySet())
-                .contains("proven")
+                .contains("proven", "approved APPROVED")
+                .containsAll(Stream.of(
+                                "WAITING",
+                                "REJECTED",
+                                "EXPIRED",
+                                "CANCELLED",
+                                "LAPSED OPENER_KEY_STOLEN",
+                                "LAPSED POLICY_AMENDED",
+                                "LAPSED DEADLINE_PASSED",
+                                "LAPSED LATER_ATTEMPT",
+                                "LAPSED TOO_FEW_KEYS")
+                        .map(status -> "unapproved " + status)
+                        .toList())
+                .containsAll(Stream.of(ApprovalResult.Cause.values())
+                        .map(cause -> "unapproved " + cause.id())
+                        .toList())
                 .containsAll(Stream.of(Check.values())
                         .map(check -> "refused " + check.id())
                         .toList());

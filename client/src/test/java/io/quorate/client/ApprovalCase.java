@@ -1,15 +1,14 @@
 package io.quorate.client;
 
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.ApprovalResult.Cause;
-import io.quorate.protocol.receipt.Check;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.ApprovalsProto.Lapse;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.modules.proto.ApprovalsProto.Status;
-import java.util.stream.Stream;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
+import io.quorate.protocol.receipt.Check;
+import java.util.stream.Stream;
 
 /** A case of approvals.json. Its question may be changed until one of the last methods states the answer. */
 record ApprovalCase(ObjectNode vector) {

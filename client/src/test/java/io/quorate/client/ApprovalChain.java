@@ -1,43 +1,43 @@
 package io.quorate.client;
 
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
+import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
+import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.approvals.ApprovalsModule;
 import io.quorate.modules.approvals.Attempt;
-import io.quorate.modules.proto.ApprovalsProto.AttemptId;
-import com.google.protobuf.ByteString;
-import io.quorate.modules.proto.ApprovalsProto.Call;
-import io.quorate.protocol.types.ChainId;
-import io.quorate.modules.proto.ApprovalsProto.Choice;
-import java.util.function.Consumer;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import java.time.Duration;
-import java.util.function.Function;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.proto.ApprovalsProto.Name;
-import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.PolicyVersion;
-import io.quorate.protocol.types.Receipt;
-import io.quorate.crypto.hash.Sha256;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.approvals.StatementCalls;
-import io.quorate.modules.statements.StatementText;
-import io.quorate.protocol.codec.StoredForms;
-import java.util.stream.Stream;
-import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.modules.approvals.Subjects;
-import io.quorate.chain.store.TableReader;
+import io.quorate.modules.proto.ApprovalsProto.AttemptId;
+import io.quorate.modules.proto.ApprovalsProto.Call;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Name;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.proto.ApprovalsProto.Person;
+import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
+import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
+import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Receipt;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A chain with one published policy, on which every call must succeed. A key has the name of its holder, and a further key
@@ -120,7 +120,8 @@ final class ApprovalChain {
     Person person(String name, String... keys) {
         return Person.newBuilder()
                 .setName(name)
-                .addAllKeys(Stream.of(keys).map(this::key).map(PolicyKeys::encode).toList())
+                .addAllKeys(
+                        Stream.of(keys).map(this::key).map(PolicyKeys::encode).toList())
                 .build();
     }
 

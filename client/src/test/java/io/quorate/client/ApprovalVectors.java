@@ -1,37 +1,37 @@
 package io.quorate.client;
 
+import static io.quorate.client.ApprovalChain.APP;
+import static io.quorate.client.ApprovalChain.NOTES;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
-import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
+import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
+import static io.quorate.modules.proto.ApprovalsProto.Status.APPROVED;
+import static io.quorate.modules.proto.ApprovalsProto.Status.WAITING;
 
-import io.quorate.modules.approvals.Attempt;
 import com.google.protobuf.ByteString;
-import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.client.ApprovalResult.Cause;
-import io.quorate.protocol.receipt.Check;
-import java.time.Duration;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.approvals.Attempt;
+import io.quorate.modules.approvals.PolicyKeys;
+import io.quorate.modules.approvals.PolicyStatements;
+import io.quorate.modules.approvals.StatementCalls;
+import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Key;
 import io.quorate.modules.proto.ApprovalsProto.Lapse;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
-import io.quorate.protocol.receipt.Pin;
-import io.quorate.modules.approvals.PolicyKeys;
-import io.quorate.modules.approvals.PolicyStatements;
-import io.quorate.protocol.types.Receipt;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.approvals.StatementCalls;
-import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Version;
+import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
-import static io.quorate.client.ApprovalChain.APP;
-import static io.quorate.client.ApprovalChain.NOTES;
-import static io.quorate.modules.proto.ApprovalsProto.Status.APPROVED;
-import static io.quorate.modules.proto.ApprovalsProto.Status.WAITING;
+import io.quorate.protocol.receipt.Check;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Receipt;
+import java.time.Duration;
 
 /** Receipts of requests as a node builds them, with the questions that a caller can ask. */
 final class ApprovalVectors {
@@ -122,7 +122,8 @@ final class ApprovalVectors {
                 .is(Cause.INVALID);
 
         ApprovalChain plain = new ApprovalChain(out);
-        plain.open(release.toBuilder().setRequest(release.getRequest().toBuilder().clearSubjects()), "ann", "ben");
+        plain.open(
+                release.toBuilder().setRequest(release.getRequest().toBuilder().clearSubjects()), "ann", "ben");
         plain.ask("a request without subjects").subjects().is(1, APPROVED);
         plain.ask("a subject for a request that has none").is(Cause.OTHER_SUBJECTS);
     }
@@ -234,7 +235,8 @@ final class ApprovalVectors {
         StatementText statement = PolicyStatements.lift(chain.id(), ApprovalChain.POLICY, "bob", chain.key("ben"), 2);
         chain.send(
                 BOB,
-                StatementCalls.signed(lift.build(), VoteSignature.sign(BOB.operator().signer(), statement))
+                StatementCalls.signed(
+                        lift.build(), VoteSignature.sign(BOB.operator().signer(), statement))
                         .toBuilder());
         chain.ask("a lifted revocation revives no vote").is(1, WAITING, "ben", "cat");
         chain.vote(release, APPROVE, "ben");
@@ -247,7 +249,10 @@ final class ApprovalVectors {
     private void laterAttempts() {
         ApprovalChain chain = new ApprovalChain(out);
         Opening first = chain.open(
-                chain.request().setDeadline(chain.vectors.in(Duration.ofDays(90)).millis()), "ann", "ben");
+                chain.request()
+                        .setDeadline(chain.vectors.in(Duration.ofDays(90)).millis()),
+                "ann",
+                "ben");
         chain.vote(first, REJECT, "ben", "cat");
         Opening second = chain.open(chain.request());
         chain.vote(first, WITHDRAW, "ben");
@@ -294,7 +299,8 @@ final class ApprovalVectors {
         twice.open(twice.replacement().setSigner("ben"), "ann", "ben");
         twice.ask("the policy was amended while the request waited").is(1, Lapse.POLICY_AMENDED);
         twice.open(
-                twice.amendment(next -> next.getGroupsBuilder(1).getPeopleBuilder(0).setName("benjamin")),
+                twice.amendment(
+                        next -> next.getGroupsBuilder(1).getPeopleBuilder(0).setName("benjamin")),
                 "ben",
                 "dan");
         twice.open(twice.request(), "ann", "dan");

@@ -1,47 +1,47 @@
 package io.quorate.client;
 
-import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
+import static io.quorate.client.ApprovalChain.POLICY;
+import static io.quorate.client.ApprovalChain.RELEASE;
 import static io.quorate.modules.approvals.ApprovalTables.ATTEMPTS;
 import static io.quorate.modules.approvals.ApprovalTables.KEYS;
 import static io.quorate.modules.approvals.ApprovalTables.NAMES;
 import static io.quorate.modules.approvals.ApprovalTables.OPENINGS;
 import static io.quorate.modules.approvals.ApprovalTables.POLICIES;
-import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.approvals.ApprovalTables.VERSIONS;
 import static io.quorate.modules.approvals.ApprovalTables.VOTES;
+import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
+import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
+import static io.quorate.modules.proto.ApprovalsProto.Status.APPROVED;
+import static io.quorate.modules.proto.ApprovalsProto.Status.WAITING;
 
-import io.quorate.modules.proto.ApprovalsProto.AttemptId;
-import io.quorate.modules.proto.ApprovalsProto.AttemptState;
 import com.google.protobuf.ByteString;
 import io.quorate.client.ApprovalResult.Cause;
-import io.quorate.protocol.receipt.Check;
-import java.util.function.Consumer;
-import io.quorate.protocol.types.Genesis;
+import io.quorate.modules.approvals.Openings;
+import io.quorate.modules.approvals.PolicyStatements;
+import io.quorate.modules.approvals.PolicyVersion;
+import io.quorate.modules.proto.ApprovalsProto.AttemptId;
+import io.quorate.modules.proto.ApprovalsProto.AttemptState;
 import io.quorate.modules.proto.ApprovalsProto.KeyState;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.quorate.modules.proto.ApprovalsProto.Name;
 import io.quorate.modules.proto.ApprovalsProto.NameState;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.modules.approvals.Openings;
 import io.quorate.modules.proto.ApprovalsProto.Policy;
-import io.quorate.modules.approvals.PolicyStatements;
-import io.quorate.modules.approvals.PolicyVersion;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.modules.proto.ApprovalsProto.Signed;
-import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
 import io.quorate.modules.proto.ApprovalsProto.StoredVersion;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
 import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
-import static io.quorate.client.ApprovalChain.POLICY;
-import static io.quorate.client.ApprovalChain.RELEASE;
-import static io.quorate.modules.proto.ApprovalsProto.Status.APPROVED;
-import static io.quorate.modules.proto.ApprovalsProto.Status.WAITING;
+import io.quorate.modules.statements.StatementText;
+import io.quorate.protocol.receipt.Check;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Receipt;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * States that no execution leads to, certified with all consensus keys. The attacker also has the keys of the requester ci,
@@ -88,7 +88,8 @@ final class ForgedApprovalVectors {
         StoredVote genuine = approval("ben", release);
         secondVote("a vote with an invented signature", edited(genuine, vote -> {
             ByteString ssh = vote.getSigned().getSignature().getSsh();
-            ByteString other = approval("eve", release).getSigned().getSignature().getSsh();
+            ByteString other =
+                    approval("eve", release).getSigned().getSignature().getSsh();
             vote.getSignedBuilder()
                     .getSignatureBuilder()
                     .setSsh(ssh.substring(0, ssh.size() - 64).concat(other.substring(other.size() - 64)));
@@ -150,7 +151,9 @@ final class ForgedApprovalVectors {
                 approvedBy(amendment.build(), "ann", "ben")
                         .put(OPENINGS, ATTEMPT, opened("ci", amendment.build()))
                         .put(NAMES, POLICY + "/request/" + RELEASE, lastAttempt(1))
-                        .delete(KEYS, POLICY + "/bob/" + chain.key("dan").material().toHex()));
+                        .delete(
+                                KEYS,
+                                POLICY + "/bob/" + chain.key("dan").material().toHex()));
         Opening.Builder other = release.toBuilder();
         other.getIdBuilder().getNameBuilder().setName("release-6");
         invalid(
@@ -175,7 +178,10 @@ final class ForgedApprovalVectors {
                 state(
                         release,
                         approval("ann", release),
-                        vote("ben", release, ApprovalChain.voteOf("ben", WITHDRAW).build()),
+                        vote(
+                                "ben",
+                                release,
+                                ApprovalChain.voteOf("ben", WITHDRAW).build()),
                         approval("ben", release)));
         Opening own = release.toBuilder().setSigner("ann").build();
         forged("the requester's own vote", approvedBy(own, "ann", "ben")).is(1, WAITING, "cat");
@@ -202,7 +208,10 @@ final class ForgedApprovalVectors {
 
     private ForgedState counted(int votes) {
         return approved()
-                .put(ATTEMPTS, ATTEMPT, AttemptState.newBuilder().setVotes(votes).build());
+                .put(
+                        ATTEMPTS,
+                        ATTEMPT,
+                        AttemptState.newBuilder().setVotes(votes).build());
     }
 
     private void openings() {
@@ -213,15 +222,21 @@ final class ForgedApprovalVectors {
         invalid(
                 "the signature of a cancellation on the opening",
                 approved()
-                        .edit(OPENINGS, ATTEMPT, stored -> stored.toBuilder()
-                                .setSigned(signed("ci", PolicyStatements.cancellation(chain.id(), release)))
-                                .build()));
+                        .edit(
+                                OPENINGS,
+                                ATTEMPT,
+                                stored -> stored.toBuilder()
+                                        .setSigned(signed("ci", PolicyStatements.cancellation(chain.id(), release)))
+                                        .build()));
         invalid(
                 "the signature of the opening on a cancellation",
                 approved()
-                        .edit(ATTEMPTS, ATTEMPT, state -> state.toBuilder()
-                                .setCancellation(opened("ci", release).getSigned())
-                                .build()));
+                        .edit(
+                                ATTEMPTS,
+                                ATTEMPT,
+                                state -> state.toBuilder()
+                                        .setCancellation(opened("ci", release).getSigned())
+                                        .build()));
         Opening.Builder twoLines = release.toBuilder();
         twoLines.getRequestBuilder().getSubjectsBuilder(1).setName("docs\nsigner: ann");
         invalid("a signed opening with a line feed in a subject", approvedBy(twoLines.build(), "ann", "ben"));
@@ -239,15 +254,21 @@ final class ForgedApprovalVectors {
         invalid(
                 "without the last attempt",
                 approved()
-                        .edit(NAMES, POLICY + "/request/" + RELEASE, name -> name.toBuilder()
-                                .setLastAttempt(Integer.MAX_VALUE)
-                                .build()));
+                        .edit(
+                                NAMES,
+                                POLICY + "/request/" + RELEASE,
+                                name -> name.toBuilder()
+                                        .setLastAttempt(Integer.MAX_VALUE)
+                                        .build()));
         Opening.Builder later = release.toBuilder();
         later.getIdBuilder().setNumber(2);
         invalid(
                 "an invented attempt after the approved one",
                 withAttempt(approved(), later.build(), approval("eve", later.build()))
-                        .edit(NAMES, POLICY + "/request/" + RELEASE, name -> name.toBuilder().setLastApproved(1).build()));
+                        .edit(
+                                NAMES,
+                                POLICY + "/request/" + RELEASE,
+                                name -> name.toBuilder().setLastApproved(1).build()));
         invalid("a vote with an unknown field", approved().editBytes(VOTES, ATTEMPT + "/1", followedBy("7801")));
         invalid("a field twice", approved().editBytes(ATTEMPTS, ATTEMPT, followedBy("0802")));
         invalid("an explicit default", approved().editBytes(ATTEMPTS, ATTEMPT, followedBy("1800")));
@@ -280,10 +301,16 @@ final class ForgedApprovalVectors {
         invalid("an amendment that one person approves with two keys", amended(takeover, "ann", "ann2", "eve"));
         String bensVote = keyOf(takeover.getId()) + "/1";
         Map<String, StoredVote> instead = new LinkedHashMap<>();
-        instead.put("a rejection", vote("ben", takeover, ApprovalChain.voteOf("ben", REJECT).build()));
+        instead.put(
+                "a rejection",
+                vote("ben", takeover, ApprovalChain.voteOf("ben", REJECT).build()));
         instead.put("the vote on a request", approval("ben", release));
-        instead.put("the vote on another next version", approval("ben", chain.replacement().build()));
-        instead.put("a new key under an old name", vote("mal", takeover, ApprovalChain.voteOf("ben", APPROVE).build()));
+        instead.put(
+                "the vote on another next version",
+                approval("ben", chain.replacement().build()));
+        instead.put(
+                "a new key under an old name",
+                vote("mal", takeover, ApprovalChain.voteOf("ben", APPROVE).build()));
         instead.forEach((what, vote) -> invalid(
                 "an amendment that counts " + what,
                 amended(takeover, "ann", "ben", "eve").put(VOTES, bensVote, vote)));
@@ -342,7 +369,8 @@ final class ForgedApprovalVectors {
                 withVersion(amended(further.build(), "eve", "mal"), next));
 
         ApprovalChain strict = new ApprovalChain(out, version -> version.setAmendmentGroups(3));
-        Opening weakening = strict.amendment(version -> version.setAmendmentGroups(2).clearGroups().addAllGroups(next.getGroupsList()))
+        Opening weakening = strict.amendment(
+                        version -> version.setAmendmentGroups(2).clearGroups().addAllGroups(next.getGroupsList()))
                 .build();
         forged(
                         "an amendment with the approvals that a request needs",
@@ -359,11 +387,16 @@ final class ForgedApprovalVectors {
                 .setChain(ApprovalChain.bytes(restarted.chain().hash()))
                 .build();
         ForgedState state = new ForgedState(restarted, approved().receipt())
-                .edit(VOTES, ATTEMPT + "/1", stored -> stored.toBuilder().setSigned(signed).build());
+                .edit(
+                        VOTES,
+                        ATTEMPT + "/1",
+                        stored -> stored.toBuilder().setSigned(signed).build());
         chain.ask("votes from before and after a restart", state.receipt())
                 .with("genesis", "restarted")
                 .is(1, APPROVED);
-        chain.ask("a receipt from before a restart, with the new genesis", approved().receipt())
+        chain.ask(
+                        "a receipt from before a restart, with the new genesis",
+                        approved().receipt())
                 .with("genesis", "restarted")
                 .is(Check.CHAIN);
     }
@@ -413,9 +446,13 @@ final class ForgedApprovalVectors {
     }
 
     private static ForgedState withVersion(ForgedState state, Version version) {
-        new PolicyVersion(version).holders().forEach(holder -> holder.keys()
-                .forEach(key -> state.delete(
-                        KEYS, POLICY + "/" + holder.member() + "/" + key.material().toHex())));
+        new PolicyVersion(version)
+                .holders()
+                .forEach(holder -> holder.keys()
+                        .forEach(key -> state.delete(
+                                KEYS,
+                                POLICY + "/" + holder.member() + "/"
+                                        + key.material().toHex())));
         return state.put(VERSIONS, ApprovalChain.pin(version).toHex(), stored(version));
     }
 

@@ -1,37 +1,36 @@
 package io.quorate.client;
 
-
-import java.util.ArrayList;
+import com.google.protobuf.Message;
+import io.quorate.api.receipt.ReceiptEntries;
+import io.quorate.chain.module.Table;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.memory.MemoryState;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.receipt.EntryNames.Reference;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.View;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.quorate.protocol.memory.MemoryState;
-import com.google.protobuf.Message;
 import java.util.Objects;
 import java.util.Optional;
-import io.quorate.protocol.types.Receipt;
-import io.quorate.api.receipt.ReceiptEntries;
-import io.quorate.protocol.receipt.EntryNames.Reference;
-import io.quorate.protocol.types.Round;
-import io.quorate.crypto.signature.Signature;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.codec.SigningBytes;
-import io.quorate.protocol.port.StateKey;
-import io.quorate.chain.module.Table;
 import java.util.function.UnaryOperator;
-import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.View;
-import io.quorate.protocol.types.Subject;
 
 /**
  * What an attacker with all consensus keys of a development chain can do: it changes the entries in the receipt of a

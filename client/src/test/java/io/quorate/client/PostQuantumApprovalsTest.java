@@ -1,17 +1,17 @@
 package io.quorate.client;
 
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.proto.ApprovalsProto.Status;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.quorate.modules.proto.ApprovalsProto.Opening;
 import java.util.Optional;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.proto.ApprovalsProto.Status;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -4,23 +4,23 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 
-import com.google.protobuf.ByteString;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import io.quorate.modules.proto.ApprovalsProto.Key;
-import java.util.List;
-import com.google.protobuf.Message;
-import io.quorate.modules.proto.ApprovalsProto.Name;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.modules.approvals.Openings;
-import io.quorate.modules.proto.ApprovalsProto.Person;
-import io.quorate.modules.approvals.PolicyStatements;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.modules.statements.StatementText;
+import io.quorate.modules.approvals.Openings;
+import io.quorate.modules.approvals.PolicyStatements;
+import io.quorate.modules.proto.ApprovalsProto.Key;
+import io.quorate.modules.proto.ApprovalsProto.Name;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
+import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Versions, openings and votes on both sides of each rule of their form, and the statements that are signed for them. */
 final class StatementVectors {
@@ -45,7 +45,10 @@ final class StatementVectors {
     private void versions() {
         version("the first version", true, version -> {});
         version("a later version", true, version -> version.setNumber(2).setPrevious(version.getChain()));
-        version("all groups amend", true, version -> version.setAmendmentGroups(3).setRequesterVotes(true));
+        version(
+                "all groups amend",
+                true,
+                version -> version.setAmendmentGroups(3).setRequesterVotes(true));
         version("a short chain id", false, Version.Builder::clearChain);
         version("a policy without a member", false, version -> version.setPolicy("releases"));
         version("a policy with two slashes", false, version -> version.setPolicy("alice/a/b"));
@@ -59,11 +62,23 @@ final class StatementVectors {
         version("a group is too small", false, version -> version.setPerGroup(2));
         version("no requester", false, Version.Builder::clearRequesters);
         version("a requester twice", false, version -> version.addRequesters(version.getRequesters(0)));
-        version("a group's name twice", false, version -> version.getGroupsBuilder(1).setName("build"));
-        version("a malformed member", false, version -> version.getGroupsBuilder(1).setMember("b b"));
-        version("a person with another member as a requester", false, version -> version.getRequestersBuilder(1).setMember("bob"));
-        version("101 people", false, version -> IntStream.range(0, 98)
-                .forEach(i -> version.getGroupsBuilder(0).addPeople(chain.person("p" + i, "p" + i))));
+        version(
+                "a group's name twice",
+                false,
+                version -> version.getGroupsBuilder(1).setName("build"));
+        version(
+                "a malformed member",
+                false,
+                version -> version.getGroupsBuilder(1).setMember("b b"));
+        version(
+                "a person with another member as a requester",
+                false,
+                version -> version.getRequestersBuilder(1).setMember("bob"));
+        version(
+                "101 people",
+                false,
+                version -> IntStream.range(0, 98)
+                        .forEach(i -> version.getGroupsBuilder(0).addPeople(chain.person("p" + i, "p" + i))));
     }
 
     private void holders() {
@@ -111,7 +126,8 @@ final class StatementVectors {
     private void version(String title, boolean valid, Consumer<Version.Builder> change) {
         Version.Builder version = chain.first.toBuilder();
         change.accept(version);
-        ObjectNode vector = out.add("versions", title).put("version", hex(version.build())).put("valid", valid);
+        ObjectNode vector =
+                out.add("versions", title).put("version", hex(version.build())).put("valid", valid);
         if (valid) {
             vector.put("hash", ApprovalChain.pin(version.build()).toHex());
         }
@@ -172,8 +188,12 @@ final class StatementVectors {
         malformed("the deadline 0", Opening.Builder::clearDeadline);
         malformed("a deadline within a second", opening -> opening.setDeadline(1_001));
         malformed("a deadline in the year 10000", opening -> opening.setDeadline(LAST_SECOND + 1_000));
-        malformed("a validity that ends before the deadline", opening -> opening.getRequestBuilder().setValidUntil(opening.getDeadline() - 1_000));
-        malformed("a validity that ends within a second", opening -> opening.getRequestBuilder().setValidUntil(opening.getDeadline() + 1));
+        malformed(
+                "a validity that ends before the deadline",
+                opening -> opening.getRequestBuilder().setValidUntil(opening.getDeadline() - 1_000));
+        malformed(
+                "a validity that ends within a second",
+                opening -> opening.getRequestBuilder().setValidUntil(opening.getDeadline() + 1));
         malformed("a description of 2,049 bytes", opening -> opening.setDescription("\u20ac".repeat(683)));
         for (int character : new int[] {'\t', '\r', 0x9f, 0x61c, 0x200b, 0x202e, 0x2060, 0xfeff, 0xe007f}) {
             malformed(
@@ -188,15 +208,22 @@ final class StatementVectors {
                     "a subject named " + (path.length() > 255 ? "with 256 characters" : "'" + path + "'"),
                     opening -> opening.getRequestBuilder().getSubjectsBuilder(0).setName(path));
         }
-        malformed("a subject without a digest", opening -> opening.getRequestBuilder().getSubjectsBuilder(0).clearSha256());
+        malformed(
+                "a subject without a digest",
+                opening -> opening.getRequestBuilder().getSubjectsBuilder(0).clearSha256());
         malformed("a subject twice", opening -> opening.getRequestBuilder().addSubjects(ApprovalChain.NOTES));
-        malformed("subjects out of order", opening -> opening.getRequestBuilder().addSubjects(ApprovalChain.APP));
+        malformed(
+                "subjects out of order", opening -> opening.getRequestBuilder().addSubjects(ApprovalChain.APP));
         malformed("neither a request nor a version", Opening.Builder::clearKind);
-        malformed("an amendment that carries a request", opening -> name(opening).setAmendment(true));
-        malformed("a request that carries a version", opening -> opening.setNextVersion(chain.replacement().getNextVersion()));
+        malformed(
+                "an amendment that carries a request", opening -> name(opening).setAmendment(true));
+        malformed(
+                "a request that carries a version",
+                opening -> opening.setNextVersion(chain.replacement().getNextVersion()));
         malformedAmendment("an amendment to a malformed version", next -> next.setPerGroup(0));
         malformedAmendment("an amendment to another policy", next -> next.setPolicy("alice/tests"));
-        malformedAmendment("an amendment to the successor of another version", next -> next.setPrevious(next.getChain()));
+        malformedAmendment(
+                "an amendment to the successor of another version", next -> next.setPrevious(next.getChain()));
     }
 
     private static Name.Builder name(Opening.Builder opening) {
@@ -225,12 +252,15 @@ final class StatementVectors {
     private void malformedVote(String title, Consumer<Vote.Builder> change) {
         Vote.Builder vote = ApprovalChain.voteOf("ann", APPROVE);
         change.accept(vote);
-        add(title, "vote", chain.request().build()).put("vote", hex(vote.build())).put("valid", false);
+        add(title, "vote", chain.request().build())
+                .put("vote", hex(vote.build()))
+                .put("valid", false);
     }
 
     private void opening(String title, Opening opening) {
         sign(
-                add(title, "opening", opening).put("hash", VectorFiles.hex(Openings.hash(opening).toByteArray())),
+                add(title, "opening", opening)
+                        .put("hash", VectorFiles.hex(Openings.hash(opening).toByteArray())),
                 PolicyStatements.opening(chain.id(), opening),
                 "ed25519");
     }
@@ -256,7 +286,9 @@ final class StatementVectors {
                 .put("statement", statement.text())
                 .put("scheme", schemeId)
                 .put("seed", VectorFiles.hex(seed))
-                .put("signature", VoteSignature.sign(scheme.signer(seed), statement).toText());
+                .put(
+                        "signature",
+                        VoteSignature.sign(scheme.signer(seed), statement).toText());
     }
 
     private static String hex(Message message) {

@@ -4,35 +4,35 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.quorate.api.json.Json;
 import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Table;
 import io.quorate.cli.vectors.Vectors;
+import io.quorate.client.ForgedState;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.modules.approvals.ApprovalTables;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
-import io.quorate.protocol.receipt.Pin;
-import io.quorate.protocol.types.Receipt;
-import com.google.protobuf.Message;
-import io.quorate.chain.module.Table;
-import io.quorate.client.ForgedState;
-import io.quorate.modules.approvals.ApprovalTables;
 import io.quorate.protocol.receipt.EntryNames.Reference;
+import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.BlockTime;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Derives cases from the valid vectors of docs/spec/vectors, each with the Java verifier's verdict, for another verifier
@@ -87,12 +87,14 @@ final class MutatedReceipts {
     private static List<ObjectNode> valid(String file) {
         return Vectors.cases(file).stream()
                 .filter(vector -> !vector.path("genesis").asText().equals("falcon"))
-                .filter(vector -> !vector.has("check") && !vector.path("cause").asText().equals("invalid"))
+                .filter(vector ->
+                        !vector.has("check") && !vector.path("cause").asText().equals("invalid"))
                 .toList();
     }
 
     private ObjectNode next(int number) {
-        ObjectNode original = pick(random.nextInt(5) < 2 ? approvals : receipts, random.nextInt(POST_QUANTUM_ONE_IN) == 0);
+        ObjectNode original =
+                pick(random.nextInt(5) < 2 ? approvals : receipts, random.nextInt(POST_QUANTUM_ONE_IN) == 0);
         ObjectNode vector = original.deepCopy().remove(Vectors.VERDICT);
         ObjectNode unchanged = vector.deepCopy();
         String mutation;
@@ -145,7 +147,8 @@ final class MutatedReceipts {
     /** Changes one or two entries, or the time of the block, and lets all validators sign the result. */
     private String mutateState(ObjectNode vector) {
         Receipt receipt = StoredForms.receipt(Vectors.receipt(vector));
-        ForgedState state = new ForgedState(vectors.genesis(vector.path("genesis").asText()), receipt);
+        ForgedState state =
+                new ForgedState(vectors.genesis(vector.path("genesis").asText()), receipt);
         List<Reference> entries = new ArrayList<>(state.entries().keySet());
         Collections.shuffle(entries, random);
         StringBuilder mutation = new StringBuilder("forged");
@@ -153,7 +156,8 @@ final class MutatedReceipts {
             mutation.append(' ').append(entry.kind()).append(' ').append(mutateEntry(state.entries(), entry));
         }
         if (random.nextInt(20) == 0) {
-            state.setTime(new BlockTime(values.number(receipt.proven().time().millis()).longValue() & Long.MAX_VALUE));
+            state.setTime(new BlockTime(
+                    values.number(receipt.proven().time().millis()).longValue() & Long.MAX_VALUE));
             mutation.append(" at another time");
         }
         setBytes(vector, StoredForms.encode(state.receipt()));
@@ -198,7 +202,8 @@ final class MutatedReceipts {
                 vector.put(member, time - 8_000 + random.nextInt(16) * 1_000 + random.nextInt(3) - 1);
             }
             case "maxAgeMillis" -> vector.put(member, random.nextInt(2) * 600_000L);
-            case "acceptOlderVersions" -> vector.put(member, !vector.path(member).asBoolean());
+            case "acceptOlderVersions" ->
+                vector.put(member, !vector.path(member).asBoolean());
             case "subjects" -> vector.set(member, pick(approvals, false).get(member));
             default -> vector.put(member, values.text(vector.path(member).asText()));
         }

@@ -4,26 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.api.json.Json;
-import io.quorate.client.OfflineVerifier;
-import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.api.approvals.AttemptJson;
 import io.quorate.api.approvals.VerdictText;
+import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.json.Json;
 import io.quorate.client.ApprovalQuery;
 import io.quorate.client.ApprovalReceipts;
 import io.quorate.client.ApprovalResult;
+import io.quorate.client.OfflineVerifier;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Subjects;
 import io.quorate.modules.proto.ApprovalsProto;
-import java.time.Duration;
-import java.time.Instant;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,7 +33,8 @@ import java.util.Optional;
 /** Reads the test vectors in docs/spec/vectors, and gives the Java verifier's verdict on cases of their shape. */
 public final class Vectors {
     /** The members of a case that say what a verifier must find. */
-    public static final List<String> VERDICT = List.of("verdict", "check", "block", "cause", "attempt", "status", "lapse", "missing");
+    public static final List<String> VERDICT =
+            List.of("verdict", "check", "block", "cause", "attempt", "status", "lapse", "missing");
 
     private static final Path DIRECTORY = Path.of("../docs/spec/vectors");
 

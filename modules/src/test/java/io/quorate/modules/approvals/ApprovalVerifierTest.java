@@ -125,7 +125,7 @@ class ApprovalVerifierTest {
         turned.getVoteBuilder().setChoice(APPROVE);
 
         forgeVote(release, 1, voteAt(release, 0));
-        assertThat(verify(release)).isEqualTo(Status.WAITING);
+        assertThat(verify(release)).isEqualTo(Cause.INVALID);
         for (StoredVote forged : List.of(voteAt(other, 0), turned.build(), StoredVote.getDefaultInstance())) {
             forgeVote(release, 1, forged);
             assertThat(verify(release)).isEqualTo(Cause.INVALID);

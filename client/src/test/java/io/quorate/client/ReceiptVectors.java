@@ -167,7 +167,7 @@ final class ReceiptVectors {
         chain.refused(
                 "an unknown field",
                 Check.FORM,
-                bytes.concat(ByteString.fromHex("4001")).toByteArray());
+                bytes.concat(ByteString.fromHex("7801")).toByteArray());
         chain.refused("a field twice", Check.FORM, bytes.concat(seal).toByteArray());
         chain.refused("fields out of order", Check.FORM, seal.concat(content).toByteArray());
         chain.refused(

@@ -1,10 +1,19 @@
-// Writes the votes that a policy counts as files that ssh-keygen -Y verify checks. Other votes are left out, because
-// ssh-keygen knows nothing of withdrawals and would call them good. The signers come from the policy.
+// Writes the statements of an attempt as files that ssh-keygen -Y verify checks. The signers come from the attempt's version.
+// ssh-keygen calls every genuine signature good, so the name of each file says whether its statement still stands.
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { signatureText, type Approver, type JudgedVote, type Policy } from "@quorate/client";
+import {
+  Choice,
+  signatureText,
+  statementText,
+  toHex,
+  type Attempt,
+  type Judged,
+  type Statement,
+} from "@quorate/client";
+import type { Signed } from "@quorate/client/proto/approvals";
 import { NAMESPACE } from "#internal/approvals/signature";
-import { formatTime } from "#internal/approvals/statement";
+import { holdersOf } from "#internal/approvals/version";
 
 const ALLOWED_SIGNERS = "allowed_signers";
 
@@ -16,41 +25,47 @@ export function requireEmpty(directory: string): void {
 }
 
 /** Writes the files, and returns lines that tell the user how to check them. */
-export function exportVotes(directory: string, policy: Policy, votes: readonly JudgedVote[]): string[] {
-  const approvers = policy.groups.flat();
-  const counted = votes.filter(({ verdict }) => verdict === "counts");
-  const amount = counted.length === 1 ? "1 vote that counts" : `${counted.length} votes that count`;
-  const lines = [`wrote ${amount} to ${directory}. To check them without Quorate, read the statements and run there:`];
+export function exportStatements(directory: string, { attempt, votes }: Judged, verdict: string): string[] {
+  const { opening, state } = attempt;
+  const parts = (signed: Signed) => ({ chainId: toHex(signed.chain), opening });
+  const lines = [`wrote the statements to ${directory}. To check them without Quorate, read them and run there:`];
+
+  function write(signer: string, kind: string, { signature }: Signed, statement: Statement): void {
+    // The number keeps the files of similar names apart.
+    const file = `${lines.length - 1}-${signer.replace(/[^\w.-]/g, "-")}-${kind.toLowerCase()}.txt`;
+    writeFileSync(join(directory, file), statementText(statement));
+    writeFileSync(join(directory, `${file}.sig`), signatureText(signature!));
+    lines.push(
+      signature!.kind.case === "ssh"
+        ? `  ssh-keygen -Y verify -f ${ALLOWED_SIGNERS} -n ${NAMESPACE} -I ${principal(signer)} -s ${file}.sig < ${file}`
+        : `  # ${file} has a post-quantum signature, which ssh-keygen cannot check`,
+    );
+  }
+
   mkdirSync(directory, { recursive: true });
-  writeFileSync(join(directory, ALLOWED_SIGNERS), approvers.flatMap(allowedSigners).join(""));
-  for (const [i, vote] of counted.entries()) {
-    // The number keeps names apart that differ only in case or in the place of the slash.
-    const file = `${i + 1}-${vote.voter.replace("/", "-")}.txt`;
-    writeFileSync(join(directory, file), vote.statement);
-    writeFileSync(join(directory, `${file}.sig`), signatureText(vote.signature));
-    const approver = approvers.find(({ name }) => name === vote.voter)!;
-    lines.push(`  ${command(vote, approver, file)}`);
+  writeFileSync(join(directory, "verdict.txt"), `${verdict}\n`);
+  writeFileSync(join(directory, ALLOWED_SIGNERS), allowedSigners(attempt));
+  write(opening.signer, "request", attempt.signed, { action: "opening", ...parts(attempt.signed) });
+  for (const { vote, signed, standing } of votes) {
+    const kind = Choice[vote.choice] + (standing === "STANDS" ? "" : `-${standing}`);
+    write(vote.signer, kind, signed, { action: "vote", ...parts(signed), vote });
+  }
+  if (state.cancellation?.signature) {
+    write(opening.signer, "cancel", state.cancellation, { action: "cancellation", ...parts(state.cancellation) });
   }
   return lines;
 }
 
-function command({ signature, voter, timeMillis }: JudgedVote, { keys }: Approver, file: string): string {
-  if (signature.kind.case !== "ssh") return `# ${file} has a post-quantum signature, which ssh-keygen cannot check`;
-  const hasPeriod = keys.some(({ validFrom, validUntil }) => validFrom !== undefined || validUntil !== undefined);
-  const time = hasPeriod ? ` -O verify-time=${sshTime(timeMillis)}` : "";
-  return `ssh-keygen -Y verify -f ${ALLOWED_SIGNERS} -n ${NAMESPACE} -I ${voter}${time} -s ${file}.sig < ${file}`;
+function allowedSigners({ versions }: Attempt): string {
+  const lines = holdersOf(versions[0]).flatMap(({ name, keys }) =>
+    keys
+      .filter(({ fingerprint }) => fingerprint.startsWith("SHA256:"))
+      .map(({ text }) => `${principal(name)} namespaces="${NAMESPACE}" ${text}\n`),
+  );
+  return [...new Set(lines)].join("");
 }
 
-/** For ssh-keygen the last second belongs to the period, and for a policy it does not. It reads no time up to 1970. */
-function allowedSigners({ name, keys }: Approver): string[] {
-  const sshKeys = keys.filter(({ key }) => key.fingerprint.startsWith("SHA256:"));
-  return sshKeys.map(({ key, validFrom = 0n, validUntil }) => {
-    const from = validFrom > 0n ? `,valid-after="${sshTime(validFrom)}"` : "";
-    const until = validUntil === undefined ? "" : `,valid-before="${sshTime(validUntil - 1000n)}"`;
-    return `${name} namespaces="${NAMESPACE}"${from}${until} ${key.text}\n`;
-  });
-}
-
-function sshTime(millis: bigint): string {
-  return formatTime(millis).replace(/[-:T]|\.\d+/g, "");
+/** A name may have characters that mean something to a shell or to ssh-keygen, so those are percent-encoded. */
+function principal(name: string): string {
+  return name.replace(/[^\w./@-]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);
 }

@@ -24,7 +24,7 @@ interface Report {
 }
 
 const UNPINNED =
-  "note: no trusted block given: verification assumes that no quorum of past consensus keys was ever compromised; pin a known block with --trusted HEIGHT:ID";
+  "note: no trusted block given: verification assumes that no quorum of past consensus keys was ever compromised; name a known block with --trusted HEIGHT:ID";
 
 function checkReceipt({ genesis, receipt, pin }: Options): Report {
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);

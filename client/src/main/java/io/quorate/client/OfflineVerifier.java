@@ -23,7 +23,7 @@ public final class OfflineVerifier {
     /** The warning for users who verify without a pin. */
     public static final String UNPINNED =
             "no trusted block given: verification assumes that no quorum of past consensus keys was ever"
-                    + " compromised; pin a known block with --trusted HEIGHT:ID";
+                    + " compromised; name a known block with --trusted HEIGHT:ID";
 
     private final ReceiptVerifier verifier;
     private final ModuleSchemas schemas;

@@ -19,7 +19,7 @@ public record Pin(Height height, BlockId id) {
     public static Pin parse(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length != 2 || !parts[0].matches("[1-9][0-9]{0,17}") || !parts[1].matches("[0-9a-fA-F]{64}")) {
-            throw new IllegalArgumentException("a pinned block is HEIGHT:ID, a number and 64 hexadecimal digits");
+            throw new IllegalArgumentException("a trusted block is HEIGHT:ID, a number and 64 hexadecimal digits");
         }
         return new Pin(new Height(Long.parseLong(parts[0])), new BlockId(Hash.fromHex(parts[1])));
     }

@@ -185,7 +185,7 @@ public final class ReceiptVerifier {
         Receipt.Checkpoint checkpoint = receipt.checkpoint().get();
         BlockHeader header = checkpoint.header();
         String begins = "it begins at block " + header.height() + ":" + header.id();
-        Pin pinned = requirePresent(Check.START, pin, begins + ", which is not pinned as trusted");
+        Pin pinned = requirePresent(Check.START, pin, begins + ", which was not given as trusted");
         require(Check.START, pinned.is(header), begins + ", not at " + pinned);
         require(
                 Check.SET,
@@ -263,7 +263,7 @@ public final class ReceiptVerifier {
             require(
                     Check.CHECKPOINT,
                     pin.get().isIn(receipt),
-                    "the pinned block " + pin.get() + " is not in the receipt: ask for a receipt that begins there");
+                    "the trusted block " + pin.get() + " is not in the receipt: ask for a receipt that begins there");
             // The steps then begin before the pinned block. Readers take the certified block as their next pin.
             BlockHeader certified = receipt.last().header();
             require(
@@ -271,7 +271,7 @@ public final class ReceiptVerifier {
                     receipt.descent().stream()
                             .filter(pin.get()::is)
                             .allMatch(pinned -> pinned.nextValidators().equals(certified.validators())),
-                    "block " + certified.height() + " is not signed by the validators that the pinned block names");
+                    "block " + certified.height() + " is not signed by the validators that the trusted block names");
         }
     }
 

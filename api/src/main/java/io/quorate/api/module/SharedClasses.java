@@ -8,6 +8,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.ssh.SshPublicKey;
 import io.quorate.crypto.ssh.SshSignature;
+import io.quorate.modules.approvals.ApprovalsModule;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.proto.QuorumProto;
@@ -35,6 +36,7 @@ final class SharedClasses {
                     ChainModule.class,
                     ChainProto.class,
                     StatementText.class,
+                    ApprovalsModule.class,
                     Ballot.class,
                     Decisions.class,
                     QuorumModule.class,

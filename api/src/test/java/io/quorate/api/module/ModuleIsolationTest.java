@@ -55,6 +55,8 @@ class ModuleIsolationTest {
             import io.quorate.chain.module.ChainModule;
             import io.quorate.chain.module.ModuleSchema;
             import io.quorate.chain.module.ReadContext;
+            import io.quorate.modules.approvals.PolicyState;
+            import io.quorate.modules.approvals.Verdicts;
 
             import java.util.ServiceLoader;
             import java.util.function.Supplier;
@@ -82,6 +84,8 @@ class ModuleIsolationTest {
                             case "class" -> Class.forName(words[1]).getName();
                             case "resource" -> "" + (Probe.class.getResourceAsStream(words[1]) != null);
                             case "decision" -> "" + io.quorate.modules.decisions.Decisions.find(context, "a/b");
+                            case "approval" -> "" + Verdicts.standing(
+                                    context, new PolicyState(context, "a/b").nameOf("c", false), context.time());
                             case "assert" -> { assert words.length == 0; yield "skipped"; }
                             case "absent" -> Absent.value();
                             case "broken" -> Broken.value;
@@ -187,6 +191,11 @@ class ModuleIsolationTest {
     @Test
     void aLibraryInTheJarRunsEvenIfTheNodeHasAnotherVersion() {
         assertThat(execute("library")).isEqualTo("the jar");
+    }
+
+    @Test
+    void aModuleCanAskForTheStandingAttemptOfARequest() {
+        assertThat(execute("approval")).isEqualTo("Optional.empty");
     }
 
     @Test

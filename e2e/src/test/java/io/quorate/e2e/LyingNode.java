@@ -9,9 +9,12 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 
 /** A proxy between a client and an honest node, which forges the answers that a test chooses. */
@@ -21,6 +24,11 @@ final class LyingNode implements AutoCloseable {
     private final Map<String, Lie> lies = new ConcurrentHashMap<>();
     /** The honest node's last answer to each method. */
     private final Map<String, JsonNode> honestAnswers = new ConcurrentHashMap<>();
+
+    /** The answers to the methods whose calls never reach the honest node. */
+    private final Map<String, JsonNode> dropped = new ConcurrentHashMap<>();
+
+    private final List<String> calls = new CopyOnWriteArrayList<>();
 
     /** Answers a call, given the honest node's answer. */
     interface Lie {
@@ -68,9 +76,20 @@ final class LyingNode implements AutoCloseable {
         lie(method, (exchange, truth) -> body(exchange, text));
     }
 
+    /** Gives this answer to calls of the method, and does not pass them on. */
+    void drop(String method, JsonNode answer) {
+        dropped.put(method, answer);
+    }
+
+    /** How often clients have called this method. */
+    int calls(String method) {
+        return Collections.frequency(calls, method);
+    }
+
     /** Makes the proxy honest again. */
     void stopLying() {
         lies.clear();
+        dropped.clear();
     }
 
     /** The honest node's last answer to this method. */
@@ -94,6 +113,12 @@ final class LyingNode implements AutoCloseable {
         try (exchange) {
             JsonNode call = Rpc.JSON.readTree(exchange.getRequestBody());
             String method = call.path("method").asText();
+            calls.add(method);
+            JsonNode invented = dropped.get(method);
+            if (invented != null) {
+                body(exchange, invented.toString());
+                return;
+            }
             Map<String, Object> parameters = new HashMap<>();
             call.path("params").properties().forEach(each -> parameters.put(each.getKey(), each.getValue()));
             JsonNode truth = honest.answer(method, parameters);
